@@ -1,58 +1,78 @@
 package dev.bourse.data.format;
 
 import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.shared.instrument.Decimals;
+import java.util.stream.LongStream;
 
 /**
- * Parses decimal numbers from bytes as scaled integers. A result of 0 or more is the number, a negative one is a fault.
- * So nothing is thrown or allocated for an invalid line.
+ * Parses decimal numbers from bytes as scaled integers: {@code 12.5}, {@code +.5}, {@code 9.37E-4}. Nothing is rounded.
+ * The lowest values of a long stand for faults, so nothing is thrown or allocated for an invalid line.
  */
 public final class Digits {
-    /** The text is not a plain decimal number. */
-    public static final long NOT_A_NUMBER = -1;
+    /** The text is not a decimal number. */
+    public static final long NOT_A_NUMBER = Long.MIN_VALUE;
 
     /** The number has more decimals than the scale, not counting zeros. */
-    public static final long TOO_FINE = -2;
+    public static final long TOO_FINE = Long.MIN_VALUE + 1;
 
     /** The number is too large for a long. */
-    public static final long TOO_LARGE = -3;
+    public static final long TOO_LARGE = Long.MIN_VALUE + 2;
 
     /** The number is below zero. */
-    public static final long NEGATIVE = -4;
+    public static final long NEGATIVE = Long.MIN_VALUE + 3;
 
-    private static final long LARGEST = Long.MAX_VALUE / 10 - 1;
+    /** So many digits always fit into a long. */
+    private static final int SAFE_DIGITS = 18;
+
+    private static final int EXPONENT_DIGITS = 3;
+    private static final int NO_PLACE = Integer.MIN_VALUE;
+    private static final long[] POWERS =
+            LongStream.iterate(1, power -> power * 10).limit(SAFE_DIGITS + 1).toArray();
 
     private Digits() {}
 
-    /** The number in {@code bytes[from, to)} in units of {@code 10^-decimals}, or a fault. */
+    /** Whether a result is a fault and not a number. All faults are negative. */
+    public static boolean isFault(long result) {
+        return result <= NEGATIVE;
+    }
+
+    /** The number of 0 or more in {@code bytes[from, to)} in units of {@code 10^-decimals}, or a fault. */
     public static long decimal(byte[] bytes, int from, int to, int decimals) {
-        if (to > from && bytes[from] == '-') {
-            long positive = decimal(bytes, from + 1, to, decimals);
-            boolean number = positive > 0 || positive == TOO_FINE || positive == TOO_LARGE;
-            return number ? NEGATIVE : positive == NEGATIVE ? NOT_A_NUMBER : positive;
-        }
+        long value = signed(bytes, from, to, decimals);
+        return value < 0 && value != NOT_A_NUMBER && bytes[from] == '-' ? NEGATIVE : value;
+    }
+
+    /** As {@link #decimal}, but the number may be below zero. Test the result with {@link #isFault}. */
+    public static long signed(byte[] bytes, int from, int to, int decimals) {
         long value = 0;
-        int index = from;
-        while (index < to) {
+        int point = to;
+        for (int index = from; index < to; index++) {
             int digit = bytes[index] - '0';
-            if (digit < 0 || digit > 9) {
-                break;
+            if (digit >= 0 && digit <= 9) {
+                value = value * 10 + digit;
+            } else if (bytes[index] == '.' && point == to && index > from) {
+                point = index;
+            } else {
+                return anyForm(bytes, from, to, decimals);
             }
-            if (value > LARGEST) {
-                return onlyDigitsAndPoint(bytes, index, to) ? TOO_LARGE : NOT_A_NUMBER;
-            }
-            value = value * 10 + digit;
-            index++;
         }
-        if (index == to) {
-            return to > from ? scaled(value, decimals) : NOT_A_NUMBER;
-        }
-        return bytes[index] == '.' && to - from > 1 ? fraction(bytes, index + 1, to, decimals, value) : NOT_A_NUMBER;
+        return to == from || to - from > SAFE_DIGITS
+                ? anyForm(bytes, from, to, decimals)
+                : rescale(value, Math.max(0, to - point - 1), decimals);
     }
 
     /** A whole number of 0 or more, or a fault. */
     public static long whole(byte[] bytes, int from, int to) {
         return decimal(bytes, from, to, 0);
+    }
+
+    /**
+     * The fewest decimals that hold the number exactly: 1 for {@code 1.50}, 8 for {@code 1.23e-06}, -1 for no number.
+     */
+    public static int decimalsOf(byte[] bytes, int from, int to) {
+        int start = afterSign(bytes, from, to);
+        int end = mantissaEnd(bytes, start, to);
+        int place = lastPlace(bytes, start, end, to);
+        return place == NO_PLACE ? -1 : Math.max(0, place);
     }
 
     /** The verdict on a price that is a fault, zero or too large. */
@@ -74,46 +94,92 @@ public final class Digits {
         if (value < 0 || from == to) {
             return value;
         }
-        if (to > from) {
-            long factor = Decimals.power(to - from);
-            return value > Long.MAX_VALUE / factor ? TOO_LARGE : value * factor;
+        if (Math.abs(to - from) > SAFE_DIGITS) {
+            return value == 0 ? 0 : to > from ? TOO_LARGE : TOO_FINE;
         }
-        long divisor = Decimals.power(from - to);
-        return value % divisor == 0 ? value / divisor : TOO_FINE;
+        long power = POWERS[Math.abs(to - from)];
+        if (to < from) {
+            return value % power == 0 ? value / power : TOO_FINE;
+        }
+        return Math.multiplyHigh(value, power) != 0 || value * power < 0 ? TOO_LARGE : value * power;
     }
 
-    private static long scaled(long value, int decimals) {
-        long factor = Decimals.power(decimals);
-        return value > Long.MAX_VALUE / factor ? TOO_LARGE : value * factor;
+    /** The slower way, for signs, exponents and many digits. */
+    private static long anyForm(byte[] bytes, int from, int to, int decimals) {
+        int start = afterSign(bytes, from, to);
+        int end = mantissaEnd(bytes, start, to);
+        int place = lastPlace(bytes, start, end, to);
+        if (place == NO_PLACE) {
+            return NOT_A_NUMBER;
+        }
+        if (place > decimals) {
+            return TOO_FINE;
+        }
+        long value = rescale(digits(bytes, start, significantEnd(bytes, start, end)), place, decimals);
+        if (value < 0 || bytes[from] != '-') {
+            return value;
+        }
+        return isFault(-value) ? TOO_LARGE : -value;
     }
 
-    private static long fraction(byte[] bytes, int from, int to, int decimals, long whole) {
-        long value = whole;
-        int left = decimals;
-        boolean fine = false;
+    /** The place of the last digit that is not zero: 2 for hundredths, -1 for tens. Checks the form of the number. */
+    private static int lastPlace(byte[] bytes, int start, int end, int to) {
+        int point = digitsEnd(bytes, start, end);
+        int exponent = end == to ? 0 : exponent(bytes, end, to);
+        if (end - start == (point < end ? 1 : 0) || exponent == NO_PLACE) {
+            return NO_PLACE;
+        }
+        int last = significantEnd(bytes, start, end);
+        return last == start ? 0 : last - point - (last > point ? 1 : 0) - exponent;
+    }
+
+    private static int exponent(byte[] bytes, int from, int to) {
+        int start = afterSign(bytes, from + 1, to);
+        boolean marked = bytes[from] == 'e' || bytes[from] == 'E';
+        if (!marked || start == to || to - start > EXPONENT_DIGITS || digitsEnd(bytes, start, to) != to) {
+            return NO_PLACE;
+        }
+        int exponent = (int) digits(bytes, start, to);
+        return bytes[from + 1] == '-' ? -exponent : exponent;
+    }
+
+    /** The digits as a whole number, without their point. */
+    private static long digits(byte[] bytes, int from, int to) {
+        long value = 0;
         for (int index = from; index < to; index++) {
-            int digit = bytes[index] - '0';
-            if (digit < 0 || digit > 9) {
-                return NOT_A_NUMBER;
-            }
-            if (left == 0) {
-                fine |= digit != 0;
-            } else if (value > LARGEST) {
-                return onlyDigitsAndPoint(bytes, index, to) ? TOO_LARGE : NOT_A_NUMBER;
-            } else {
+            if (bytes[index] != '.') {
+                int digit = bytes[index] - '0';
+                if (value > (Long.MAX_VALUE - digit) / 10) {
+                    return TOO_LARGE;
+                }
                 value = value * 10 + digit;
-                left--;
             }
         }
-        return fine ? TOO_FINE : scaled(value, left);
+        return value;
     }
 
-    private static boolean onlyDigitsAndPoint(byte[] bytes, int from, int to) {
-        for (int index = from; index < to; index++) {
-            if (bytes[index] != '.' && (bytes[index] < '0' || bytes[index] > '9')) {
-                return false;
-            }
+    private static int afterSign(byte[] bytes, int from, int to) {
+        return from < to && (bytes[from] == '-' || bytes[from] == '+') ? from + 1 : from;
+    }
+
+    private static int digitsEnd(byte[] bytes, int from, int to) {
+        int end = from;
+        while (end < to && bytes[end] >= '0' && bytes[end] <= '9') {
+            end++;
         }
-        return true;
+        return end;
+    }
+
+    private static int mantissaEnd(byte[] bytes, int from, int to) {
+        int end = digitsEnd(bytes, from, to);
+        return end < to && bytes[end] == '.' ? digitsEnd(bytes, end + 1, to) : end;
+    }
+
+    private static int significantEnd(byte[] bytes, int from, int to) {
+        int end = to;
+        while (end > from && (bytes[end - 1] == '0' || bytes[end - 1] == '.')) {
+            end--;
+        }
+        return end;
     }
 }
