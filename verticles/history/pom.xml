@@ -31,8 +31,8 @@
       <artifactId>bourse-exchange-client</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.duckdb</groupId>
-      <artifactId>duckdb_jdbc</artifactId>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-tables</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>

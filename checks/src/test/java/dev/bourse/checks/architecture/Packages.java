@@ -29,6 +29,7 @@ final class Packages {
             // Writes snapshots to files on a thread of its own.
             "exchange.follow",
             "database",
+            "tables",
             // Starts other servers as child processes.
             "servers",
             // Sockets, files, the cluster and the process itself.
@@ -127,6 +128,8 @@ final class Packages {
         "dev.bourse.chaos.ScenarioRun",
         // The thread that reads a file, which cannot continue without the instrument.
         "dev.bourse.data.feed.RegistryInstruments",
+        // The main thread of a command, while the previous rows are written.
+        "dev.bourse.tables.TableWriter",
         // The main thread of a benchmark.
         "dev.bourse.bench.pipeline.PipelineRun",
         "dev.bourse.bench.cluster.Pause",

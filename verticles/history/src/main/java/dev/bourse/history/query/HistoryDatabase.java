@@ -1,10 +1,10 @@
 package dev.bourse.history.query;
 
 import dev.bourse.history.query.QueryException.Reason;
-import dev.bourse.history.storage.DuckDb;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
+import dev.bourse.tables.DuckDb;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
-package dev.bourse.history.storage;
+package dev.bourse.tables;
 
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -11,6 +12,21 @@ import java.sql.Statement;
  */
 public final class DuckDb {
     private DuckDb() {}
+
+    /** A text as a literal of SQL. */
+    public static String literal(String text) {
+        return "'" + text.replace("'", "''") + "'";
+    }
+
+    /** The name of a column in SQL. */
+    public static String identifier(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    /** A literal for functions that read files. It matches this file only, even if the name has wildcards. */
+    public static String file(Path path) {
+        return literal(path.toAbsolutePath().toString().replaceAll("[*?\\[]", "[$0]"));
+    }
 
     /**
      * Opens an empty database.
