@@ -87,7 +87,6 @@
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
     <!-- plugins -->
-    <toolchains-plugin.version>3.2.0</toolchains-plugin.version>
     <compiler-plugin.version>3.15.0</compiler-plugin.version>
     <surefire.version>3.5.6</surefire.version>
     <jar-plugin.version>3.5.0</jar-plugin.version>
@@ -103,8 +102,6 @@
     <jacoco.line></jacoco.line>
     <!-- The class that a module's jar runs. -->
     <main.class></main.class>
-    <!-- Compile with the JDK that the toolchain names, whatever runs Maven. -->
-    <toolchain.use-jdk>Never</toolchain.use-jdk>
   </properties>
 
   <dependencyManagement>
@@ -257,26 +254,12 @@
     </pluginManagement>
 
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>${toolchains-plugin.version}</version>
-        <executions>
-          <execution>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration>
-              <version>[25,26)</version>
-              <useJdk>${toolchain.use-jdk}</useJdk>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
+      <!-- One compiler for all modules, in the JVM of Maven. So Maven needs the JDK 25, and .mvn/jvm.config for Error Prone. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>${compiler-plugin.version}</version>
         <configuration>
-          <fork>true</fork>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
@@ -286,17 +269,6 @@
             <arg>-Xlint:all,-processing,-serial,-this-escape,-restricted,-classfile,-options,-requires-automatic,-path</arg>
             <arg>-Werror</arg>
             <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:StringSplitter:OFF -Xep:NonApiType:OFF -Xep:ByteBufferBackingArray:OFF -Xep:MissingOverride:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:EnumOrdinal:OFF -Xep:ThreadPriorityCheck:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:InlineMeSuggester:OFF -Xep:MissingSummary:OFF -Xep:AnnotateFormatMethod:OFF -Xep:TypeParameterUnusedInFormals:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-            <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>
@@ -385,11 +357,9 @@
           <execution>
             <id>agent</id>
             <goals><goal>prepare-agent</goal></goals>
-          </execution>
-          <execution>
-            <id>report</id>
-            <phase>verify</phase>
-            <goals><goal>report</goal></goals>
+            <configuration>
+              <includes><include>dev.bourse.*</include></includes>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -398,13 +368,12 @@
 
   <profiles>
     <!--
-      The short build of './bourse run': jars without fat jars, without tests and without checks of the code, compiled by
-      Maven's own JVM. It has folders of its own, so that the full build checks everything.
+      The short build of './bourse run': jars without fat jars, without tests and without checks of the code.
+      It has folders of its own, so that the full build checks everything.
     -->
     <profile>
       <id>run</id>
       <properties>
-        <toolchain.use-jdk>IfMatch</toolchain.use-jdk>
         <maven.test.skip>true</maven.test.skip>
         <jacoco.skip>true</jacoco.skip>
       </properties>
@@ -415,7 +384,6 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <fork>false</fork>
               <showWarnings>false</showWarnings>
               <compilerArgs combine.self="override"/>
               <annotationProcessorPaths combine.self="override"/>

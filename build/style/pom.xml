@@ -44,8 +44,8 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <skip>${style.skip}</skip>
-              <executable>java</executable>
-              <commandlineArgs>${jvm.opens} -XX:+UseSerialGC -Xmx1g -classpath %classpath dev.bourse.style.StyleApplication ${style} "${project.basedir}/../.."</commandlineArgs>
+              <executable>${java.home}/bin/java</executable>
+              <commandlineArgs>${jvm.opens} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx1g -classpath %classpath dev.bourse.style.StyleApplication ${style} "${project.basedir}/../.."</commandlineArgs>
             </configuration>
           </execution>
         </executions>
