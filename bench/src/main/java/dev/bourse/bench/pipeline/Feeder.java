@@ -5,6 +5,7 @@ import dev.bourse.shared.bus.Stage;
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.message.TickBatch;
 import dev.bourse.shared.message.TickBatchBuilder;
+import dev.bourse.shared.message.TickFlags;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -115,7 +116,14 @@ final class Feeder extends VerticleBase {
     private void fill(int count, long ingestedNanos) {
         for (int i = 0; i < count; i++) {
             walk.next();
-            builder.add(walk.instrument(), walk.sequence(), walk.time(), walk.price(), walk.size(), ingestedNanos);
+            builder.add(
+                    walk.instrument(),
+                    walk.sequence(),
+                    walk.time(),
+                    walk.price(),
+                    walk.size(),
+                    TickFlags.TRADE,
+                    ingestedNanos);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.bourse.bench.pipeline;
 
 import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.TickFlags;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;
@@ -59,7 +60,7 @@ final class FullHistory {
                 for (int id = 0; id < instruments; id++) {
                     prices[id] = Math.max(1, prices[id] + random.nextInt(-50, 51));
                     long size = 1L + random.nextInt(1_000);
-                    if (!partition.apply(1, id, sequence, time, prices[id], size, record, 0)) {
+                    if (!partition.apply(1, id, sequence, time, prices[id], size, TickFlags.TRADE, record)) {
                         throw new IllegalStateException("a tick was not applied");
                     }
                 }

@@ -4,6 +4,7 @@ import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.BatchHeader;
 import dev.bourse.shared.message.TickBatch;
 import dev.bourse.shared.message.TickBatchBuilder;
+import dev.bourse.shared.message.TickFlags;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.StateRules;
@@ -79,14 +80,14 @@ public class StateUpdateBenchmark {
     @Benchmark
     public TickOutcome tick() {
         int id = step();
-        return states[id].apply(1, sequences[id], time(id), prices[id], size());
+        return states[id].apply(1, sequences[id], time(id), prices[id], size(), TickFlags.TRADE);
     }
 
     /** Applies a tick and writes the record of the state. */
     @Benchmark
     public long[] tickAndRecord() {
         int id = step();
-        states[id].apply(1, sequences[id], time(id), prices[id], size());
+        states[id].apply(1, sequences[id], time(id), prices[id], size(), TickFlags.TRADE);
         states[id].write(record, 0);
         return record;
     }
@@ -97,7 +98,7 @@ public class StateUpdateBenchmark {
     public TickBatch batchAlone() {
         for (int i = 0; i < BATCH; i++) {
             int id = step();
-            builder.add(id, sequences[id], time(id), prices[id], size(), 0);
+            builder.add(id, sequences[id], time(id), prices[id], size(), TickFlags.TRADE, 0);
         }
         return builder.build(new BatchHeader(0, 1, 1, 0, 0, 0));
     }

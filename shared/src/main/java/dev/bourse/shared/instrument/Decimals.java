@@ -1,20 +1,25 @@
 package dev.bourse.shared.instrument;
 
+import java.math.BigDecimal;
+import java.util.stream.LongStream;
+
 /**
  * Converts scaled decimal numbers from and to text. The long {@code value} with {@code decimals} digits stands for
  * {@code value / 10^decimals}. Nothing is rounded.
  */
 public final class Decimals {
     /** Maximum number of decimals of a price or size. */
-    public static final int MAX_DECIMALS = 9;
+    public static final int MAX_DECIMALS = 24;
 
-    private static final long[] POWERS = {
-        1L, 10L, 100L, 1_000L, 10_000L, 100_000L, 1_000_000L, 10_000_000L, 100_000_000L, 1_000_000_000L
-    };
+    /** The highest power of 10 that fits a long. */
+    public static final int MAX_POWER = 18;
+
+    private static final long[] POWERS =
+            LongStream.iterate(1, power -> power * 10).limit(MAX_POWER + 1).toArray();
 
     private Decimals() {}
 
-    /** 10 to the power of {@code decimals}, 0 to 9. */
+    /** 10 to the power of {@code decimals}, 0 to 18. */
     public static long power(int decimals) {
         return POWERS[decimals];
     }
@@ -59,8 +64,9 @@ public final class Decimals {
         if (digits == 0) {
             throw new NumberFormatException("'" + text + "' is not a plain decimal number");
         }
-        long factor = POWERS[decimals - Math.max(fraction, 0)];
-        if (value > Long.MAX_VALUE / factor) {
+        int missing = decimals - Math.max(fraction, 0);
+        long factor = POWERS[Math.min(missing, MAX_POWER)];
+        if (value > (missing > MAX_POWER ? 0 : Long.MAX_VALUE / factor)) {
             throw new NumberFormatException("'" + text + "' is too large for " + decimals + " decimals");
         }
         return negative ? -value * factor : value * factor;
@@ -79,6 +85,10 @@ public final class Decimals {
     public static void append(StringBuilder out, long value, int decimals) {
         if (decimals == 0) {
             out.append(value);
+            return;
+        }
+        if (decimals > MAX_POWER) {
+            out.append(BigDecimal.valueOf(value, decimals).toPlainString());
             return;
         }
         long power = POWERS[decimals];

@@ -14,7 +14,7 @@ import java.util.List;
  */
 public final class BatchCodec {
     /** The only version that is written and read. */
-    public static final byte VERSION = 1;
+    public static final byte VERSION = 2;
 
     private static final byte TICKS = 1;
     private static final byte STATES = 2;
@@ -83,13 +83,14 @@ public final class BatchCodec {
 
     private static byte[] encodeTicks(TickBatch batch) {
         int size = batch.size();
-        ByteBuffer out = start(TICKS, batch, size * 36);
+        ByteBuffer out = start(TICKS, batch, size * 40);
         for (int i = 0; i < size; i++) {
             out.putInt(batch.instrument(i))
                     .putLong(batch.sequence(i))
                     .putLong(batch.time(i))
                     .putLong(batch.price(i))
-                    .putLong(batch.size(i));
+                    .putLong(batch.size(i))
+                    .putInt(batch.flags(i));
         }
         return out.array();
     }
@@ -100,14 +101,16 @@ public final class BatchCodec {
         long[] times = new long[size];
         long[] prices = new long[size];
         long[] sizes = new long[size];
+        int[] flags = new int[size];
         for (int i = 0; i < size; i++) {
             instruments[i] = in.getInt();
             sequences[i] = in.getLong();
             times[i] = in.getLong();
             prices[i] = in.getLong();
             sizes[i] = in.getLong();
+            flags[i] = in.getInt();
         }
-        return new TickBatch(header, instruments, sequences, times, prices, sizes);
+        return new TickBatch(header, instruments, sequences, times, prices, sizes, flags);
     }
 
     private static byte[] encodeStates(StateBatch batch) {

@@ -6,6 +6,7 @@ import java.util.Arrays;
 public final class TickBatchBuilder {
     private final int capacity;
     private int[] instruments;
+    private int[] flags;
     private long[] columns;
     private int size;
     private long ingestedNanos;
@@ -15,6 +16,7 @@ public final class TickBatchBuilder {
         this.capacity = capacity;
         int initial = Math.min(capacity, 16);
         instruments = new int[initial];
+        flags = new int[initial];
         columns = new long[initial * 4];
     }
 
@@ -40,19 +42,21 @@ public final class TickBatchBuilder {
      *
      * @throws IllegalStateException if the builder is full
      */
-    public void add(int instrument, long sequence, long time, long price, long tickSize, long nowNanos) {
+    public void add(int instrument, long sequence, long time, long price, long tickSize, int tickFlags, long nowNanos) {
         if (size == capacity) {
             throw new IllegalStateException("the batch is full with " + capacity + " ticks");
         }
         if (size == instruments.length) {
             int grown = Math.min(capacity, size * 2);
             instruments = Arrays.copyOf(instruments, grown);
+            flags = Arrays.copyOf(flags, grown);
             columns = Arrays.copyOf(columns, grown * 4);
         }
         if (size == 0) {
             ingestedNanos = nowNanos;
         }
         instruments[size] = instrument;
+        flags[size] = tickFlags;
         int at = size * 4;
         columns[at] = sequence;
         columns[at + 1] = time;
@@ -73,7 +77,8 @@ public final class TickBatchBuilder {
             prices[i] = columns[at + 2];
             sizes[i] = columns[at + 3];
         }
-        TickBatch batch = new TickBatch(header, Arrays.copyOf(instruments, size), sequences, times, prices, sizes);
+        TickBatch batch = new TickBatch(
+                header, Arrays.copyOf(instruments, size), sequences, times, prices, sizes, Arrays.copyOf(flags, size));
         size = 0;
         ingestedNanos = 0;
         return batch;

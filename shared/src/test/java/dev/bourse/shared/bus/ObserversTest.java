@@ -8,6 +8,7 @@ import dev.bourse.shared.message.BatchHeader;
 import dev.bourse.shared.message.SignalBatch;
 import dev.bourse.shared.message.TickBatch;
 import dev.bourse.shared.message.TickBatchBuilder;
+import dev.bourse.shared.message.TickFlags;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -343,7 +344,7 @@ class ObserversTest {
     private static TickBatch batch(long epoch, long sequence, int rows) {
         TickBatchBuilder ticks = new TickBatchBuilder(rows);
         for (int row = 1; row <= rows; row++) {
-            ticks.add(7, row, 0, 100, 1, 0);
+            ticks.add(7, row, 0, 100, 1, TickFlags.TRADE, 0);
         }
         return ticks.build(new BatchHeader(0, epoch, sequence, 0, 0, 0));
     }

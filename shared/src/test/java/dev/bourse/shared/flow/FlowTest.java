@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.bourse.shared.message.Batch;
 import dev.bourse.shared.message.BatchHeader;
 import dev.bourse.shared.message.TickBatchBuilder;
+import dev.bourse.shared.message.TickFlags;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -215,7 +216,7 @@ class FlowTest {
     private static Batch batch(long sequence, int rows) {
         TickBatchBuilder ticks = new TickBatchBuilder(Math.max(1, rows));
         for (int i = 1; i <= rows; i++) {
-            ticks.add(7, i, 0, 100, 1, 0);
+            ticks.add(7, i, 0, 100, 1, TickFlags.TRADE, 0);
         }
         return ticks.build(new BatchHeader(0, EPOCH, sequence, 0, 0, 0));
     }

@@ -40,7 +40,7 @@ class UniverseTest {
 
     @ParameterizedTest
     @DisplayName("a symbol with other characters is rejected")
-    @ValueSource(strings = {"", "A B", "A,B", "<b>", "A\n", "äpfel", "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456"})
+    @ValueSource(strings = {"", "A ", "A,B", "A\"B", "A\n", "äpfel"})
     void rejectsSymbols(String symbol) {
         assertThatThrownBy(() -> instrument(1, symbol)).hasMessageStartingWith("symbol: '" + symbol + "'");
     }

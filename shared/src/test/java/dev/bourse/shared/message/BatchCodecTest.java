@@ -22,10 +22,10 @@ class BatchCodecTest {
         TickBatch batch =
                 new TickBatch(HEADER, new int[] {5}, new long[] {1}, new long[] {2}, new long[] {-1}, new long[] {4});
         assertThat(HexFormat.of().formatHex(BatchCodec.encode(batch)))
-                .isEqualTo("01" + "01" + "03000000" + "0700000000000000" + "0900000000000000" + "0b00000000000000"
+                .isEqualTo("01" + "02" + "03000000" + "0700000000000000" + "0900000000000000" + "0b00000000000000"
                         + "0d00000000000000" + "0f00000000000000" + "01000000"
                         + "05000000" + "0100000000000000" + "0200000000000000" + "ffffffffffffffff"
-                        + "0400000000000000");
+                        + "0400000000000000" + "00000000");
     }
 
     @Property
@@ -52,11 +52,11 @@ class BatchCodecTest {
     @Test
     void anUnknownVersionAndAnUnknownKindAreRejected() {
         byte[] version = BatchCodec.encode(new SignalBatch(HEADER, List.of()));
-        version[1] = 2;
+        version[1] = 1;
         byte[] kind = BatchCodec.encode(new SignalBatch(HEADER, List.of()));
         kind[0] = 9;
         assertThatThrownBy(() -> BatchCodec.decode(ByteBuffer.wrap(version)))
-                .hasMessage("batch version 2 is not known; known is 1");
+                .hasMessage("batch version 1 is not known; known is 2");
         assertThatThrownBy(() -> BatchCodec.decode(ByteBuffer.wrap(kind)))
                 .hasMessage("batch kind 9 is not known; known are 1, 2, 3");
     }

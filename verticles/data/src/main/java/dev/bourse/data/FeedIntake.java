@@ -34,13 +34,13 @@ final class FeedIntake implements TickIntake {
     }
 
     @Override
-    public Result offer(int instrument, long firstSequence, long time, long price, long size) {
+    public Result offer(int instrument, long firstSequence, long time, long price, long size, int flags) {
         int partition = batchers.partitionOf(instrument);
         PartitionBatcher batcher = batchers.batcher(partition);
         if (batcher == null) {
             return Result.NOT_OWNED;
         }
-        if (!batcher.offer(policy, instrument, firstSequence, time, price, size, now())) {
+        if (!batcher.offer(policy, instrument, firstSequence, time, price, size, flags, now())) {
             refused = true;
             return Result.FULL;
         }

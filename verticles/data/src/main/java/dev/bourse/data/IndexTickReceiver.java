@@ -6,6 +6,7 @@ import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.Universe;
+import dev.bourse.shared.message.TickFlags;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -111,6 +112,7 @@ final class IndexTickReceiver {
                 tick.getLong("time"),
                 tick.getLong("price"),
                 0,
+                TickFlags.TRADE,
                 node.clock().nanos());
         if (offered) {
             node.vertx().runOnContext(next -> batcher.flush(node.clock().nanos()));

@@ -12,6 +12,7 @@ import dev.bourse.shared.message.BatchCodec;
 import dev.bourse.shared.message.BatchHeader;
 import dev.bourse.shared.message.TickBatch;
 import dev.bourse.shared.message.TickBatchBuilder;
+import dev.bourse.shared.message.TickFlags;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +73,14 @@ final class SimulatedData {
         int instrument = request.getInteger("instrument");
         int partition = node.partitions().of(instrument);
         TickBatchBuilder ticks = new TickBatchBuilder(1);
-        ticks.add(instrument, sequences.merge(instrument, 1L, Long::sum), tickTime, request.getLong("price"), 0, 1);
+        ticks.add(
+                instrument,
+                sequences.merge(instrument, 1L, Long::sum),
+                tickTime,
+                request.getLong("price"),
+                0,
+                TickFlags.TRADE,
+                1);
         write(partition, ticks, time - LATENESS);
         publish(partition);
         index.add(new IndexTick(tickTime, request.getLong("price")));
@@ -142,6 +150,6 @@ final class SimulatedData {
         long sequence = sequences.merge(instrument, 1L, Long::sum);
         long price = prices.merge(instrument, 10_000L, (now, first) -> Math.max(1, now + random.nextInt(-20, 21)));
         long late = random.nextInt(10) == 0 ? random.nextInt(6_000) : 0;
-        ticks.add(instrument, sequence, time - late, price, 1 + random.nextInt(100), 1);
+        ticks.add(instrument, sequence, time - late, price, 1 + random.nextInt(100), TickFlags.TRADE, 1);
     }
 }

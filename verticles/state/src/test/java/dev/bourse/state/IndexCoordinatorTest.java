@@ -4,6 +4,7 @@ import static dev.bourse.shared.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.TickFlags;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.shared.telemetry.PrometheusTelemetry;
 import dev.bourse.state.index.IndexHistory;
@@ -94,8 +95,8 @@ class IndexCoordinatorTest {
     private void acmeRises(long time, long from, long to) {
         long[] record = new long[partition.layout().stride()];
         partition.add(new Instrument(0, "ACME", 2, 0, 1, 1, 0));
-        partition.apply(1, 0, 1, time, from, 1, record, 0);
-        partition.apply(1, 0, 2, time + 1, to, 1, record, 0);
+        partition.apply(1, 0, 1, time, from, 1, TickFlags.TRADE, record);
+        partition.apply(1, 0, 2, time + 1, to, 1, TickFlags.TRADE, record);
     }
 
     private IndexCoordinator started() {

@@ -7,6 +7,7 @@ import dev.bourse.shared.cache.CacheUpdate;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.BatchHeader;
 import dev.bourse.shared.message.TickBatchBuilder;
+import dev.bourse.shared.message.TickFlags;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;
@@ -51,7 +52,7 @@ class StateCacheTest {
 
     private void trade(int instrument, long sequence, long price, long size) {
         TickBatchBuilder ticks = new TickBatchBuilder(1);
-        ticks.add(instrument, sequence, 1_700_000_000_000L, price, size, 1);
+        ticks.add(instrument, sequence, 1_700_000_000_000L, price, size, TickFlags.TRADE, 1);
         batch++;
         partition.apply(ticks.build(header(batch)));
     }

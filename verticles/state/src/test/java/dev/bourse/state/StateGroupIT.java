@@ -24,6 +24,7 @@ import dev.bourse.shared.message.StateBatch;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.TickBatch;
 import dev.bourse.shared.message.TickBatchBuilder;
+import dev.bourse.shared.message.TickFlags;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.shared.telemetry.PrometheusTelemetry;
 import dev.bourse.state.instrument.StateRules;
@@ -275,6 +276,7 @@ class StateGroupIT {
                         time + i,
                         prices[i],
                         1,
+                        TickFlags.TRADE,
                         node.clock().nanos());
             }
             data.send(time, builder.ingestedNanos(), builder::build);

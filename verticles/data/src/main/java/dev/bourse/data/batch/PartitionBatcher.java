@@ -1,15 +1,15 @@
 package dev.bourse.data.batch;
 
 import dev.bourse.data.resume.FeedPosition;
-import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.TickBatchBuilder;
+import dev.bourse.shared.message.TickFlags;
 import dev.bourse.shared.partition.Partitions;
 import java.util.Arrays;
 import java.util.Map;
 
 /**
  * Collects the ticks of one partition into batches. Holds at most one batch, and with {@link OverflowPolicy#CONFLATE}
- * one more tick per instrument. Used by one thread.
+ * one more tick per instrument and kind. Used by one thread.
  */
 public final class PartitionBatcher {
     private static final long MINUTE = 60_000;
@@ -50,7 +50,7 @@ public final class PartitionBatcher {
      *
      * @param firstSequence sequence of the tick if it is the first of its instrument here, 1 unless the feed numbers
      *     its ticks
-     * @return false if the feed must offer the tick again later, only with {@link OverflowPolicy#BLOCK}
+     * @return false if the feed must offer the tick again later. Cancels and splits wait with every policy
      */
     public boolean offer(
             OverflowPolicy policy,
@@ -59,12 +59,13 @@ public final class PartitionBatcher {
             long time,
             long price,
             long size,
+            int flags,
             long nowNanos) {
         if (makeRoom(nowNanos)) {
-            add(instrument, firstSequence, time, price, size, nowNanos);
+            add(instrument, firstSequence, time, price, size, flags, nowNanos);
             return true;
         }
-        switch (policy) {
+        switch (mayBeLost(flags) && merged.hasRoom(instrument, size, flags) ? policy : OverflowPolicy.BLOCK) {
             case BLOCK -> {
                 counters.blocked();
                 return false;
@@ -74,7 +75,7 @@ public final class PartitionBatcher {
                 if (merged.isEmpty()) {
                     heldPositions = output.positions();
                 }
-                if (merged.add(instrument, firstSequence, time, price, size, Instrument.MAX_SIZE)) {
+                if (merged.add(instrument, firstSequence, time, price, size, flags)) {
                     counters.conflated();
                 }
             }
@@ -141,6 +142,10 @@ public final class PartitionBatcher {
         sentSinceHeartbeat = false;
     }
 
+    private static boolean mayBeLost(int flags) {
+        return TickFlags.isTrade(flags) || TickFlags.isQuote(flags);
+    }
+
     /** Sends full batches, and returns whether a tick can be added then. */
     private boolean makeRoom(long nowNanos) {
         while (pending.isFull() && output.ready()) {
@@ -158,12 +163,13 @@ public final class PartitionBatcher {
         if (size > batchTicks) {
             pending = new TickBatchBuilder(size);
         }
-        merged.drainTo(tick -> add(tick.instrument, tick.firstSequence, tick.time, tick.price, tick.size, nowNanos));
+        merged.drainTo(tick ->
+                add(tick.instrument, tick.firstSequence, tick.time, tick.price, tick.size, tick.flags, nowNanos));
         heldPositions = Map.of();
     }
 
-    private void add(int instrument, long firstSequence, long time, long price, long size, long nowNanos) {
-        pending.add(instrument, sequences.next(instrument, firstSequence), time, price, size, nowNanos);
+    private void add(int instrument, long firstSequence, long time, long price, long size, int flags, long nowNanos) {
+        pending.add(instrument, sequences.next(instrument, firstSequence), time, price, size, flags, nowNanos);
     }
 
     /** Merged ticks exist only while the batch is full, so they form the next batch. */

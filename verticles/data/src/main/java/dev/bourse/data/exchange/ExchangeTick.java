@@ -5,4 +5,4 @@ package dev.bourse.data.exchange;
  *
  * @param output number of the output with the match
  */
-public record ExchangeTick(long output, int instrument, long time, long price, long size) {}
+public record ExchangeTick(long output, int instrument, long time, long price, long size, int flags) {}

@@ -19,6 +19,7 @@ import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.exchange.state.OutputListener;
 import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.TickFlags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -167,10 +168,19 @@ public final class ExchangeTrades implements ExchangeModel, OutputListener {
                     scale.instrument(),
                     event.timestamp() / MICROS,
                     event.price() * scale.priceFactor(),
-                    event.quantity() * scale.sizeFactor()));
+                    event.quantity() * scale.sizeFactor(),
+                    aggressor(event)));
         } else {
             rejected = text(event);
         }
+    }
+
+    /** The side opposite to the resting order. An auction has no aggressor. */
+    private static int aggressor(ExecutedDecoder resting) {
+        if (resting.liquidity() == Liquidity.AUCTION) {
+            return TickFlags.TRADE;
+        }
+        return resting.side() == Side.SELL ? TickFlags.BUY : TickFlags.SELL;
     }
 
     private void list(ListedInstrument instrument) {

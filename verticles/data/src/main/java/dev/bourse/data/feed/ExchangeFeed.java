@@ -260,7 +260,8 @@ public final class ExchangeFeed implements Feed {
         if (progress != null
                 && tick.output() > Math.max(number, progress.output())
                 && tick.time() >= progress.since()) {
-            Result result = active.intake().offer(tick.instrument(), 1, tick.time(), tick.price(), tick.size());
+            Result result =
+                    active.intake().offer(tick.instrument(), 1, tick.time(), tick.price(), tick.size(), tick.flags());
             if (result == Result.FULL) {
                 return false;
             }

@@ -193,7 +193,8 @@ final class FileReplay {
                 waitFor(delay);
                 return false;
             }
-            Result result = context.intake().offer(instrument, 1, time, current.price(index), current.size(index));
+            Result result = context.intake()
+                    .offer(instrument, 1, time, current.price(index), current.size(index), current.flags(index));
             if (result == Result.FULL) {
                 return false;
             }

@@ -101,7 +101,8 @@ final class ForwardedTickReceiver {
         while (job.processed < job.ticks.ticks().size()) {
             Tick tick = job.ticks.ticks().get(job.processed);
             if (tick.sequence() > progress.accepted(vendor)) {
-                Result result = context.intake().offer(tick.instrument(), 1, tick.time(), tick.price(), tick.size());
+                Result result = context.intake()
+                        .offer(tick.instrument(), 1, tick.time(), tick.price(), tick.size(), tick.flags());
                 if (result == Result.FULL) {
                     whenRoom.accept(() -> proceed(job));
                     return;

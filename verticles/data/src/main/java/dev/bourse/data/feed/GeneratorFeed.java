@@ -7,6 +7,7 @@ import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.Universe;
+import dev.bourse.shared.message.TickFlags;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -155,7 +156,8 @@ public final class GeneratorFeed implements Feed {
             GeneratorCursor cursor = entry.getValue();
             long until = Math.min(now, cursor.watermark() + STRIDE_MILLIS);
             boolean reached = cursor.advance(until, Integer.MAX_VALUE, (instrument, sequence, time, price, size) -> {
-                boolean taken = active.intake().offer(instrument, sequence, time, price, size) != Result.FULL;
+                boolean taken =
+                        active.intake().offer(instrument, sequence, time, price, size, TickFlags.TRADE) != Result.FULL;
                 if (taken) {
                     generated.lazySet(generated.getPlain() + 1);
                 }

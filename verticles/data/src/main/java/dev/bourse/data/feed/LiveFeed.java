@@ -81,8 +81,8 @@ abstract class LiveFeed implements Feed {
 
     /** Ticks wait if their partition is not acquired yet, since this takes only a moment. */
     private static VendorTarget directTarget(FeedContext feedContext, LiveWatermark activeWatermark) {
-        return (vendor, sequence, instrument, time, price, size) -> {
-            boolean taken = feedContext.intake().offer(instrument, 1, time, price, size) == Result.ACCEPTED;
+        return (vendor, sequence, instrument, time, price, size, flags) -> {
+            boolean taken = feedContext.intake().offer(instrument, 1, time, price, size, flags) == Result.ACCEPTED;
             if (taken) {
                 activeWatermark.onTick(time);
             }

@@ -18,7 +18,7 @@ public interface TickIntake {
      * @param firstSequence sequence of the tick if it is the first of its instrument here, 1 unless the feed numbers
      *     its ticks
      */
-    Result offer(int instrument, long firstSequence, long time, long price, long size);
+    Result offer(int instrument, long firstSequence, long time, long price, long size, int flags);
 
     /** The feed will send no more ticks of this partition from before {@code time}, except late ones. */
     void watermark(int partition, long time);

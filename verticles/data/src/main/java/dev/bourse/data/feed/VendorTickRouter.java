@@ -52,30 +52,30 @@ final class VendorTickRouter implements VendorTarget {
     }
 
     @Override
-    public boolean offer(Vendor vendor, long sequence, int instrument, long time, long price, long size) {
+    public boolean offer(Vendor vendor, long sequence, int instrument, long time, long price, long size, int flags) {
         if (sequence != VendorRecordHandler.UNNUMBERED) {
-            return route(vendor, sequence, instrument, time, price, size);
+            return route(vendor, sequence, instrument, time, price, size, flags);
         }
         long own = localVendor.lastSequence() + 1;
-        boolean taken = route(localVendor, own, instrument, time, price, size);
+        boolean taken = route(localVendor, own, instrument, time, price, size, flags);
         if (taken) {
             localVendor.lastSequence(own);
         }
         return taken;
     }
 
-    private boolean route(Vendor vendor, long sequence, int instrument, long time, long price, long size) {
+    private boolean route(Vendor vendor, long sequence, int instrument, long time, long price, long size, int flags) {
         int partition = context.node().partitions().of(instrument);
         VendorProgress progress = own.get(partition);
         boolean taken;
         if (leaving.contains(partition)) {
             return false;
         } else if (progress == null || forwarder.isForwarding(vendor, partition)) {
-            taken = forwarder.offer(vendor, partition, new Tick(sequence, instrument, time, price, size));
+            taken = forwarder.offer(vendor, partition, new Tick(sequence, instrument, time, price, size, flags));
         } else if (sequence <= progress.accepted(vendor.name())) {
             taken = true;
         } else {
-            taken = context.intake().offer(instrument, 1, time, price, size) == Result.ACCEPTED;
+            taken = context.intake().offer(instrument, 1, time, price, size, flags) == Result.ACCEPTED;
             if (taken) {
                 progress.accept(vendor.name(), sequence);
                 onTick.accept(time);

@@ -179,14 +179,14 @@ final class FileParser implements TickSink {
     }
 
     @Override
-    public void tick(int instrument, long time, long price, long size) {
+    public void tick(int instrument, long time, long price, long size, int flags) {
         if (block.isFull()) {
             handOver();
         }
         if (block.size() == 0) {
             block.startsAt(startByte, recordsBefore);
         }
-        block.add(instrument, time, price, size, counters.records() + 1);
+        block.add(instrument, time, price, size, flags, counters.records() + 1);
         counters.ticks(1);
     }
 

@@ -115,7 +115,12 @@ public final class FileTicks implements AutoCloseable {
     public void forEach(TickSink sink) throws IOException, InterruptedException {
         for (TickBlock block = next(); block != null; block = next()) {
             for (int index = 0; index < block.size(); index++) {
-                sink.tick(block.instrument(index), block.time(index), block.price(index), block.size(index));
+                sink.tick(
+                        block.instrument(index),
+                        block.time(index),
+                        block.price(index),
+                        block.size(index),
+                        block.flags(index));
             }
             recycle(block);
         }

@@ -5,6 +5,7 @@ import dev.bourse.data.record.SymbolCache;
 import dev.bourse.data.record.TickSink;
 import dev.bourse.shared.instrument.Decimals;
 import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.TickFlags;
 
 /**
  * Messages of a crypto venue, one JSON object per line, optionally after the receive time in nanoseconds. Trades
@@ -109,7 +110,7 @@ final class CryptoMessages implements LineFormat {
                 return trade(fields, bytes, sink);
             }
         }
-        sink.tick(instrument.id(), millis, scaledPrice, scaledSize);
+        sink.tick(instrument.id(), millis, scaledPrice, scaledSize, TickFlags.TRADE);
         return RecordVerdict.ACCEPTED;
     }
 

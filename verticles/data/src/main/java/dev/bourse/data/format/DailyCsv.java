@@ -4,6 +4,7 @@ import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.SymbolCache;
 import dev.bourse.data.record.TickSink;
 import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.TickFlags;
 import java.time.LocalDate;
 
 /**
@@ -72,8 +73,8 @@ final class DailyCsv implements LineFormat {
             }
         }
         long midnight = options.midnight(LocalDate.ofEpochDay(day));
-        sink.tick(instrument.id(), midnight + OPEN, open, 0);
-        sink.tick(instrument.id(), midnight + CLOSE, close, 0);
+        sink.tick(instrument.id(), midnight + OPEN, open, 0, TickFlags.TRADE);
+        sink.tick(instrument.id(), midnight + CLOSE, close, 0, TickFlags.TRADE);
         return RecordVerdict.ACCEPTED;
     }
 }

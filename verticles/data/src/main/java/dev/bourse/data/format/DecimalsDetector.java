@@ -4,7 +4,6 @@ import dev.bourse.data.record.InstrumentDirectory;
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.SymbolCache;
 import dev.bourse.data.record.TickSink;
-import dev.bourse.shared.instrument.Decimals;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.Universe;
 import java.util.ArrayList;
@@ -99,9 +98,7 @@ public final class DecimalsDetector implements LineFormat {
             written = Math.max(0, to - point - 1);
             significant = Math.max(0, last - point - 1);
             long value = Digits.decimal(bytes, from, to, 0);
-            return (value >= 0 || value == Digits.TOO_FINE)
-                    && significant <= Decimals.MAX_DECIMALS
-                    && whole + significant <= DIGITS;
+            return (value >= 0 || value == Digits.TOO_FINE) && significant <= 9 && whole + significant <= DIGITS;
         }
 
         boolean isZero() {
@@ -128,7 +125,7 @@ public final class DecimalsDetector implements LineFormat {
 
         /** The significant decimals, plus written zeros after them if the largest number leaves room for them. */
         int decimals(int id) {
-            int room = Math.min(Decimals.MAX_DECIMALS, DIGITS - whole[id]);
+            int room = Math.min(9, DIGITS - whole[id]);
             return Math.max(significant[id], Math.min(written[id], room));
         }
     }

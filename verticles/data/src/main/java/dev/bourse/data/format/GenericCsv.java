@@ -3,6 +3,7 @@ package dev.bourse.data.format;
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.SymbolCache;
 import dev.bourse.data.record.TickSink;
+import dev.bourse.shared.message.TickFlags;
 
 /**
  * Lines of {@code timestamp,symbol,price,size} in the order of the first line. Other columns are ignored. {@link Times}
@@ -24,7 +25,7 @@ final class GenericCsv implements LineFormat {
         }
         RecordVerdict verdict = fields.read(bytes, columns.fieldPlaces());
         if (verdict == RecordVerdict.ACCEPTED) {
-            sink.tick(fields.instrument(), fields.time(), fields.price(), fields.size());
+            sink.tick(fields.instrument(), fields.time(), fields.price(), fields.size(), TickFlags.TRADE);
         }
         return verdict;
     }

@@ -4,6 +4,7 @@ import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.SymbolCache;
 import dev.bourse.data.record.TickSink;
 import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.TickFlags;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -169,7 +170,7 @@ final class ItchMessages {
         if (shares <= 0 || scaledSize <= 0 || scaledSize > Instrument.MAX_SIZE) {
             return RecordVerdict.SIZE_RANGE;
         }
-        sink.tick(instrument.id(), time, scaledPrice, scaledSize);
+        sink.tick(instrument.id(), time, scaledPrice, scaledSize, TickFlags.TRADE);
         return RecordVerdict.ACCEPTED;
     }
 

@@ -60,7 +60,7 @@ public final class LineRecords implements RecordFormat {
                 0,
                 end + 1,
                 false,
-                (instrument, time, price, size) -> {},
+                (instrument, time, price, size, flags) -> {},
                 new RecordCounters(RejectionListener.NONE));
         return !skipping;
     }

@@ -8,7 +8,8 @@ import java.time.LocalDate;
 
 /**
  * Lines of {@code ms_since_midnight_NY,symbol,price_x10000,size,exchange,sale_condition,suspicious}, with the trades of
- * one day. New instruments get 4 price decimals and no size decimals.
+ * one day. The condition is a hexadecimal mask, see {@link SaleConditions}. New instruments get 4 price decimals and no
+ * size decimals.
  */
 final class UsTradesCsv implements LineFormat {
     /** Start of the first line. */
@@ -56,10 +57,26 @@ final class UsTradesCsv implements LineFormat {
         if (columns.to(6) - flag != 1 || bytes[flag] != '0') {
             return columns.to(6) == flag ? RecordVerdict.TRUNCATED : RecordVerdict.SUSPICIOUS;
         }
-        return trade(bytes, midnight + millis, price, size, sink);
+        long conditions = mask(bytes, columns.from(5), columns.to(5));
+        if (conditions < 0) {
+            return RecordVerdict.MALFORMED;
+        }
+        return trade(bytes, midnight + millis, price, size, SaleConditions.ofMask((int) conditions), sink);
     }
 
-    private RecordVerdict trade(byte[] bytes, long time, long price, long size, TickSink sink) {
+    /** Reads up to 8 hexadecimal digits. The result is negative for any other text. */
+    private static long mask(byte[] bytes, int from, int to) {
+        if (to - from > 2 * Integer.BYTES) {
+            return -1;
+        }
+        long mask = 0;
+        for (int index = from; index < to; index++) {
+            mask = (mask << 4) | Character.digit(bytes[index], 16);
+        }
+        return mask;
+    }
+
+    private RecordVerdict trade(byte[] bytes, long time, long price, long size, int flags, TickSink sink) {
         int symbol = columns.from(1);
         int symbolEnd = columns.to(1);
         Instrument instrument = symbols.find(bytes, symbol, symbolEnd);
@@ -78,10 +95,10 @@ final class UsTradesCsv implements LineFormat {
                 return SymbolCache.refusal(bytes, symbol, symbolEnd);
             }
             if (instrument.priceDecimals() != PRICE_DECIMALS || instrument.sizeDecimals() != 0) {
-                return trade(bytes, time, price, size, sink);
+                return trade(bytes, time, price, size, flags, sink);
             }
         }
-        sink.tick(instrument.id(), time, scaledPrice, scaledSize);
+        sink.tick(instrument.id(), time, scaledPrice, scaledSize, flags);
         return RecordVerdict.ACCEPTED;
     }
 }

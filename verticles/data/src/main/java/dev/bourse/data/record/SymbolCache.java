@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * symbols are not cached, so invalid input cannot fill the cache. Used by one thread.
  */
 public final class SymbolCache {
-    private static final int LONGEST = 32;
 
     private final InstrumentDirectory instruments;
     private byte[][] keys = new byte[1024][];
@@ -70,18 +69,7 @@ public final class SymbolCache {
      * cannot use them.
      */
     private static boolean wellFormed(byte[] bytes, int from, int to) {
-        if (to <= from || to - from > LONGEST || bytes[from] == '^') {
-            return false;
-        }
-        for (int index = from; index < to; index++) {
-            byte c = bytes[index];
-            boolean letter = (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z');
-            boolean digit = c >= '0' && c <= '9';
-            if (!letter && !digit && c != '.' && c != '-' && c != '_' && c != '^' && c != '/' && c != '=') {
-                return false;
-            }
-        }
-        return true;
+        return to > from && bytes[from] != '^' && Instrument.isSymbol(text(bytes, from, to));
     }
 
     private @Nullable Instrument remember(Optional<Instrument> found) {

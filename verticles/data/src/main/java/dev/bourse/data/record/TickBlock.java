@@ -12,6 +12,7 @@ public final class TickBlock {
     private final long[] times = new long[CAPACITY];
     private final long[] prices = new long[CAPACITY];
     private final long[] sizes = new long[CAPACITY];
+    private final int[] flags = new int[CAPACITY];
     private final long[] records = new long[CAPACITY];
     private int size;
     private long startByte;
@@ -41,6 +42,10 @@ public final class TickBlock {
         return sizes[index];
     }
 
+    public int flags(int index) {
+        return flags[index];
+    }
+
     /** Number of the record with the tick, from 1. */
     public long record(int index) {
         return records[index];
@@ -66,11 +71,12 @@ public final class TickBlock {
     }
 
     /** Appends a tick. The block must not be full. */
-    public void add(int instrument, long time, long price, long tickSize, long record) {
+    public void add(int instrument, long time, long price, long tickSize, int tickFlags, long record) {
         instruments[size] = instrument;
         times[size] = time;
         prices[size] = price;
         sizes[size] = tickSize;
+        flags[size] = tickFlags;
         records[size] = record;
         size++;
     }

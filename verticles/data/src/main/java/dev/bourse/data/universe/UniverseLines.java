@@ -10,11 +10,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** One form of the lines in a universe file, with its columns and the defaults of missing ones. */
 final class UniverseLines {
-    private static final Pattern SYMBOL = Pattern.compile("[A-Za-z0-9.\\-_/=][A-Za-z0-9.\\-_^/=]{0,31}");
+
     private static final int EQUITY_DECIMALS = 4;
     private static final long DOLLAR = Decimals.power(EQUITY_DECIMALS);
     private static final long CENT = DOLLAR / 100;
@@ -51,7 +50,7 @@ final class UniverseLines {
             return RecordVerdict.TRUNCATED;
         }
         String symbol = value(values, "symbol", "");
-        if (!SYMBOL.matcher(symbol).matches()) {
+        if (!Instrument.isSymbol(symbol) || symbol.startsWith("^")) {
             return RecordVerdict.SYMBOL;
         }
         if (drafts.containsKey(symbol)) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.shared.message.BatchHeader;
 import dev.bourse.shared.message.TickBatch;
+import dev.bourse.shared.message.TickFlags;
 import dev.bourse.shared.partition.Partitions;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -75,7 +76,7 @@ final class PartitionBatcherTest {
             });
 
     private boolean offer(OverflowPolicy policy, int instrument, long price) {
-        boolean taken = batcher.offer(policy, instrument, 1, 1_000, price, 10, 5);
+        boolean taken = batcher.offer(policy, instrument, 1, 1_000, price, 10, TickFlags.TRADE, 5);
         offered += taken ? 1 : 0;
         return taken;
     }
@@ -154,7 +155,7 @@ final class PartitionBatcherTest {
     void aNewOwnerContinuesTheSequencesAndTheWatermark() {
         batcher.resume(new long[] {0, 2}, 70_000);
         offer(OverflowPolicy.BLOCK, 1, 100);
-        batcher.offer(OverflowPolicy.BLOCK, 2, 77, 1_000, 5, 10, 5);
+        batcher.offer(OverflowPolicy.BLOCK, 2, 77, 1_000, 5, 10, TickFlags.TRADE, 5);
         batcher.flush(9);
         batcher.watermark(0, 60_000);
         batcher.flush(9);

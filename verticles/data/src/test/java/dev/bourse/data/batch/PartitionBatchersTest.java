@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.shared.message.BatchHeader;
 import dev.bourse.shared.message.TickBatch;
+import dev.bourse.shared.message.TickFlags;
 import dev.bourse.shared.partition.Partitions;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ final class PartitionBatchersTest {
     private void tick(int partition) {
         // The first instruments have the ids of their partitions.
         PartitionBatcher batcher = Objects.requireNonNull(batchers.batcherOf(partition));
-        assertThat(batcher.offer(OverflowPolicy.BLOCK, partition, 1, 1_000, 100, 1, 5))
+        assertThat(batcher.offer(OverflowPolicy.BLOCK, partition, 1, 1_000, 100, 1, TickFlags.TRADE, 5))
                 .isTrue();
         batchers.markDirty(partition);
     }

@@ -101,8 +101,8 @@ class ExchangeTradesTest {
         assertThat(new ListedInstrument(1, "BTC/USD", 8, 2, 100_000, 5).draft())
                 .contains(new InstrumentDraft("BTC/USD", 0, 3, 50, 1, 0));
         assertThat(new ListedInstrument(1, "A", 0, 2, 3, 1).draft()).isEmpty();
-        assertThat(new ListedInstrument(1, "A", 18, 2, 1, 1).draft()).isEmpty();
-        assertThat(new ListedInstrument(1, "A B", 0, 2, 1, 1).draft()).isEmpty();
+        assertThat(new ListedInstrument(1, "A", 25, 2, 1, 1).draft()).isEmpty();
+        assertThat(new ListedInstrument(1, "A,B", 0, 2, 1, 1).draft()).isEmpty();
     }
 
     @Test

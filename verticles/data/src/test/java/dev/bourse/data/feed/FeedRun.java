@@ -111,7 +111,7 @@ final class FeedRun {
 
     private final class StoringIntake implements TickIntake {
         @Override
-        public Result offer(int instrument, long firstSequence, long time, long price, long size) {
+        public Result offer(int instrument, long firstSequence, long time, long price, long size, int flags) {
             if (!room.get()) {
                 return Result.FULL;
             }

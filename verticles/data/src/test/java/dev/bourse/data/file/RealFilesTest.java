@@ -34,7 +34,7 @@ final class RealFilesTest {
     private FeedReport read(Path path, TickFormat expected) throws Exception {
         try (FileTicks ticks = FileTicks.open(path, FileOptions.of(instruments))) {
             assertThat(ticks.format()).isEqualTo(expected);
-            ticks.forEach((instrument, time, price, size) -> {
+            ticks.forEach((instrument, time, price, size, flags) -> {
                 String symbol = instruments.byId(instrument).orElseThrow().symbol();
                 sums.merge(symbol, Sum.ZERO.plus(price, size), (sum, one) -> sum.plus(price, size));
                 firstTime = Math.min(firstTime, time);

@@ -74,7 +74,7 @@ class DecimalsDetectorTest {
 
     private static void line(DecimalsDetector decimals, String line) {
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
-        decimals.line(bytes, 0, bytes.length, (instrument, time, price, size) -> {
+        decimals.line(bytes, 0, bytes.length, (instrument, time, price, size, flags) -> {
             throw new AssertionError("unexpected tick");
         });
     }

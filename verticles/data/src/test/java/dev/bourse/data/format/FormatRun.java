@@ -60,7 +60,7 @@ final class FormatRun {
                 0,
                 bytes.length,
                 end,
-                (instrument, time, price, size) -> ticks.add(instrument + " " + time + " " + price + " " + size),
+                (instrument, time, price, size, flags) -> ticks.add(instrument + " " + time + " " + price + " " + size),
                 counters);
     }
 

@@ -28,7 +28,7 @@ final class LineFormatsTest {
                     "-1,ABC,1.50,10|TIME_RANGE",
                     "1000,ABC,-1.50,10|PRICE_RANGE",
                     "1000,ABC,0,10|PRICE_RANGE",
-                    "1000,ABC,99999999999999,10|PRICE_RANGE",
+                    "1000,ABC,99999999999999999999,10|PRICE_RANGE",
                     "1000,ABC,1.5x,10|PRICE",
                     "1000,ABC,,10|PRICE",
                     "1000,ABC,1.501,10|PRICE_SCALE",
@@ -36,7 +36,7 @@ final class LineFormatsTest {
                     "1000,ABC,1.50,ten|SIZE",
                     "1000,ABC,1.50,0.5|SIZE_SCALE",
                     "1000,XYZ,1.50,10|UNKNOWN_SYMBOL",
-                    "1000,A C,1.50,10|SYMBOL",
+                    "1000,^AC,1.50,10|SYMBOL",
                     "1000,^INDEX,1.50,10|SYMBOL",
                     "1000,,1.50,10|SYMBOL"
                 })

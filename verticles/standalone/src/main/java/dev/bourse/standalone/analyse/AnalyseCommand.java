@@ -187,7 +187,7 @@ public final class AnalyseCommand implements Callable<Integer> {
 
     private static void take(Analysis analysis, TickBlock block) {
         for (int i = 0; i < block.size(); i++) {
-            analysis.tick(block.instrument(i), block.time(i), block.price(i), block.size(i));
+            analysis.tick(block.instrument(i), block.time(i), block.price(i), block.size(i), block.flags(i));
         }
     }
 

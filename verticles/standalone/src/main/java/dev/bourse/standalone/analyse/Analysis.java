@@ -62,7 +62,7 @@ final class Analysis implements AutoCloseable {
         this.signalsCsv = new SignalsCsv(directory, engines);
     }
 
-    void tick(int instrument, long time, long price, long size) {
+    void tick(int instrument, long time, long price, long size, int flags) {
         int partition = partitions.of(instrument);
         if (instrument >= sequences.length || sequences[instrument] == 0) {
             addInstrument(instrument, partition);
@@ -72,7 +72,7 @@ final class Analysis implements AutoCloseable {
             minuteEnds[instrument] = Math.floorDiv(time, MINUTE) * MINUTE + MINUTE;
         }
         long sequence = ++sequences[instrument];
-        if (states[partition].apply(EPOCH, instrument, sequence, time, price, size, record, 0)) {
+        if (states[partition].apply(EPOCH, instrument, sequence, time, price, size, flags, record)) {
             classes[partition].classify(instrument, view.show(record, 0), signalsCsv);
         } else {
             dropped++;

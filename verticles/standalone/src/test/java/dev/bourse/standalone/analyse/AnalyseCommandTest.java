@@ -126,8 +126,8 @@ class AnalyseCommandTest {
             value = {
                 "--engines oracle|engines: 'oracle' is not allowed; allowed are crossover,",
                 "--calendar mars|calendar: 'mars' is not allowed",
-                "--price-decimals 10|--price-decimals: '10' is not allowed, allowed is 0 to 9",
-                "--size-decimals -1|--size-decimals: '-1' is not allowed, allowed is 0 to 9",
+                "--price-decimals 25|--price-decimals: '25' is not allowed, allowed is 0 to 24",
+                "--size-decimals -1|--size-decimals: '-1' is not allowed, allowed is 0 to 24",
                 "--partitions 0|partitions: '0' is not allowed; allowed is 1 to 4096",
                 "--set state.lookbacks=50|needs the lookback 20, and the states have [50]; add it to state.lookbacks",
                 "--set state.lateness=5|state.lateness: '5'"

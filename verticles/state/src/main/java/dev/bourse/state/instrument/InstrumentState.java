@@ -3,6 +3,7 @@ package dev.bourse.state.instrument;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.LookbackField;
 import dev.bourse.shared.message.StateField;
+import dev.bourse.shared.message.TickFlags;
 import dev.bourse.state.bar.BarPeriod;
 import dev.bourse.state.bar.BarSeries;
 import dev.bourse.state.bar.MarketCalendar;
@@ -96,7 +97,7 @@ public final class InstrumentState {
      * @param ofEpoch the epoch of the tick's batch. In a new epoch the data stage may number from 1 again. A known
      *     sequence is then no duplicate if the tick is newer than all before.
      */
-    public TickOutcome apply(long ofEpoch, long tickSequence, long time, long price, long tickSize) {
+    public TickOutcome apply(long ofEpoch, long tickSequence, long time, long price, long tickSize, int flags) {
         if (tickSequence <= sequence && !(ofEpoch > epoch && time > newestTime)) {
             return TickOutcome.DUPLICATE;
         }
@@ -106,7 +107,7 @@ public final class InstrumentState {
         }
         sequence = tickSequence;
         epoch = ofEpoch;
-        if (!isValid(time, price, tickSize)) {
+        if (!TickFlags.isTrade(flags) || !isValid(time, price, tickSize)) {
             return TickOutcome.INVALID;
         }
         if (hasTicks() && time < newestTime - latenessMillis) {
@@ -134,7 +135,7 @@ public final class InstrumentState {
     private boolean isValid(long time, long price, long tickSize) {
         return time >= 0
                 && time < END_OF_TIME
-                && price >= 1
+                && price >= -Instrument.MAX_PRICE
                 && price <= Instrument.MAX_PRICE
                 && tickSize >= 0
                 && tickSize <= Instrument.MAX_SIZE

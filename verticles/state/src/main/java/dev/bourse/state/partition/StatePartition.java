@@ -117,21 +117,12 @@ public final class StatePartition {
      * @return whether the state changed
      */
     public boolean apply(
-            long epoch, int instrument, long sequence, long time, long price, long tickSize, long[] record, int at) {
-        InstrumentState state = state(instrument);
-        if (state == null) {
-            counts.countUnknown();
-            return false;
+            long epoch, int instrument, long sequence, long time, long price, long tickSize, int flags, long[] record) {
+        InstrumentState changed = change(epoch, instrument, sequence, time, price, tickSize, flags);
+        if (changed != null) {
+            changed.write(record, 0);
         }
-        long missingBefore = state.missing();
-        TickOutcome outcome = state.apply(epoch, sequence, time, price, tickSize);
-        missing += state.missing() - missingBefore;
-        counts.count(outcome);
-        if (outcome != TickOutcome.APPLIED && outcome != TickOutcome.CORRECTED) {
-            return false;
-        }
-        state.write(record, at);
-        return true;
+        return changed != null;
     }
 
     /** Applies a batch. Returns a record for each tick that changed a state, in their order. */
@@ -147,15 +138,10 @@ public final class StatePartition {
         int applied = 0;
         for (int i = 0; i < instruments.length; i++) {
             int instrument = ticks.instrument(i);
-            if (apply(
-                    epoch,
-                    instrument,
-                    ticks.sequence(i),
-                    ticks.time(i),
-                    ticks.price(i),
-                    ticks.size(i),
-                    records,
-                    applied * stride)) {
+            InstrumentState changed = change(
+                    epoch, instrument, ticks.sequence(i), ticks.time(i), ticks.price(i), ticks.size(i), ticks.flags(i));
+            if (changed != null) {
+                changed.write(records, applied * stride);
                 changedBy[partitions.slot(instrument)] = number;
                 instruments[applied++] = instrument;
             }
@@ -215,6 +201,21 @@ public final class StatePartition {
         public StateBatch batch(BatchHeader header) {
             return new StateBatch(header, layout, instruments, records);
         }
+    }
+
+    /** Applies one tick. Returns the state if it has a new record. */
+    private @Nullable InstrumentState change(
+            long epoch, int instrument, long sequence, long time, long price, long tickSize, int flags) {
+        InstrumentState state = state(instrument);
+        if (state == null) {
+            counts.countUnknown();
+            return null;
+        }
+        long missingBefore = state.missing();
+        TickOutcome outcome = state.apply(epoch, sequence, time, price, tickSize, flags);
+        missing += state.missing() - missingBefore;
+        counts.count(outcome);
+        return outcome == TickOutcome.APPLIED || outcome == TickOutcome.CORRECTED ? state : null;
     }
 
     private @Nullable InstrumentState state(int instrument) {

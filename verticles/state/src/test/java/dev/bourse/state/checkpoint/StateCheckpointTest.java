@@ -8,6 +8,7 @@ import dev.bourse.shared.message.BatchCodec;
 import dev.bourse.shared.message.BatchHeader;
 import dev.bourse.shared.message.TickBatch;
 import dev.bourse.shared.message.TickBatchBuilder;
+import dev.bourse.shared.message.TickFlags;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.state.index.IndexHistory;
 import dev.bourse.state.index.IndexPartial;
@@ -167,6 +168,7 @@ class StateCheckpointTest {
                         time - late,
                         10_000 + random.nextInt(-50, 51),
                         1 + random.nextInt(100),
+                        TickFlags.TRADE,
                         number);
             }
             batches.add(builder.build(new BatchHeader(0, 1 + number / 20, number, time - 5_000, number, 0)));

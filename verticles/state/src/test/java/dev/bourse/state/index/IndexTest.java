@@ -3,6 +3,7 @@ package dev.bourse.state.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.TickFlags;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;
@@ -26,13 +27,13 @@ class IndexTest {
         for (int id = 0; id < 4; id++) {
             partition.add(new Instrument(id, "S" + id, 2, 0, 1, 1, 0));
         }
-        partition.apply(1, 0, 1, END - 50_000, 10_000, 1, record, 0);
-        partition.apply(1, 0, 2, END - 1, 10_100, 1, record, 0);
-        partition.apply(1, 0, 3, END, 20_000, 1, record, 0); // the next minute's
-        partition.apply(1, 1, 1, END - 3 * MINUTE, 3, 1, record, 0);
-        partition.apply(1, 1, 2, END - 2 * MINUTE, 2, 1, record, 0);
-        partition.apply(1, 2, 1, END + 1, 500, 1, record, 0); // no tick yet at the minute's end
-        partition.apply(1, 3, 1, END - 1, 500, 1, record, 0); // the index itself
+        partition.apply(1, 0, 1, END - 50_000, 10_000, 1, TickFlags.TRADE, record);
+        partition.apply(1, 0, 2, END - 1, 10_100, 1, TickFlags.TRADE, record);
+        partition.apply(1, 0, 3, END, 20_000, 1, TickFlags.TRADE, record); // the next minute's
+        partition.apply(1, 1, 1, END - 3 * MINUTE, 3, 1, TickFlags.TRADE, record);
+        partition.apply(1, 1, 2, END - 2 * MINUTE, 2, 1, TickFlags.TRADE, record);
+        partition.apply(1, 2, 1, END + 1, 500, 1, TickFlags.TRADE, record); // no tick yet at the minute's end
+        partition.apply(1, 3, 1, END - 1, 500, 1, TickFlags.TRADE, record); // the index itself
 
         assertThat(IndexPartial.of(partition, END, 3)).isEqualTo(new IndexPartial(0, END, 10_000_000 - 333_333_333, 2));
     }

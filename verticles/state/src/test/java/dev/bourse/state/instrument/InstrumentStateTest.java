@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.shared.calendar.TradingCalendar;
 import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.TickFlags;
 import dev.bourse.state.bar.BarPeriod;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.snapshot.StateBytesReader;
@@ -35,7 +36,8 @@ class InstrumentStateTest {
         int number = 0;
         for (ReferenceState.Tick tick : ticks(random, rules)) {
             number++;
-            TickOutcome outcome = state.apply(1, tick.sequence(), tick.time(), tick.price(), tick.size());
+            TickOutcome outcome =
+                    state.apply(1, tick.sequence(), tick.time(), tick.price(), tick.size(), TickFlags.TRADE);
             boolean applied = reference.apply(tick);
             assertThat(outcome != TickOutcome.TOO_LATE)
                     .as("tick %d %s", number, tick)
@@ -78,10 +80,10 @@ class InstrumentStateTest {
     void aDuplicateSequenceIsDroppedAndAGapIsCounted() {
         InstrumentState state = state(StateRules.DEFAULT);
         List<TickOutcome> outcomes = List.of(
-                state.apply(1, 1, FRIDAY, 100, 1),
-                state.apply(1, 1, FRIDAY, 101, 1),
-                state.apply(1, 5, FRIDAY + 1, 102, 1),
-                state.apply(1, 4, FRIDAY + 2, 103, 1));
+                state.apply(1, 1, FRIDAY, 100, 1, TickFlags.TRADE),
+                state.apply(1, 1, FRIDAY, 101, 1, TickFlags.TRADE),
+                state.apply(1, 5, FRIDAY + 1, 102, 1, TickFlags.TRADE),
+                state.apply(1, 4, FRIDAY + 2, 103, 1, TickFlags.TRADE));
         assertThat(outcomes)
                 .containsExactly(
                         TickOutcome.APPLIED, TickOutcome.DUPLICATE, TickOutcome.APPLIED, TickOutcome.DUPLICATE);
@@ -91,13 +93,13 @@ class InstrumentStateTest {
     @Test
     void aNewOwnerMayNumberFromOneAgainButRepeatedTicksAreDropped() {
         InstrumentState state = state(StateRules.DEFAULT);
-        state.apply(1, 1, FRIDAY, 100, 1);
-        state.apply(1, 2, FRIDAY + 10, 101, 1);
+        state.apply(1, 1, FRIDAY, 100, 1, TickFlags.TRADE);
+        state.apply(1, 2, FRIDAY + 10, 101, 1, TickFlags.TRADE);
         List<TickOutcome> outcomes = List.of(
-                state.apply(2, 1, FRIDAY, 100, 1),
-                state.apply(2, 2, FRIDAY + 10, 101, 1),
-                state.apply(2, 1, FRIDAY + 20, 102, 1),
-                state.apply(2, 2, FRIDAY + 30, 103, 1));
+                state.apply(2, 1, FRIDAY, 100, 1, TickFlags.TRADE),
+                state.apply(2, 2, FRIDAY + 10, 101, 1, TickFlags.TRADE),
+                state.apply(2, 1, FRIDAY + 20, 102, 1, TickFlags.TRADE),
+                state.apply(2, 2, FRIDAY + 30, 103, 1, TickFlags.TRADE));
         assertThat(outcomes)
                 .containsExactly(
                         TickOutcome.DUPLICATE, TickOutcome.DUPLICATE, TickOutcome.APPLIED, TickOutcome.APPLIED);
@@ -106,14 +108,14 @@ class InstrumentStateTest {
     @Test
     void invalidTicksAreRejectedAndChangeNothing() {
         InstrumentState state = state(StateRules.DEFAULT);
-        state.apply(1, 1, FRIDAY, 100, 1);
+        state.apply(1, 1, FRIDAY, 100, 1, TickFlags.TRADE);
         long[] before = record(state, StateRules.DEFAULT);
         List<TickOutcome> outcomes = List.of(
-                state.apply(1, 2, FRIDAY, 0, 1),
-                state.apply(1, 3, FRIDAY, Instrument.MAX_PRICE + 1, 1),
-                state.apply(1, 4, FRIDAY, 100, -1),
-                state.apply(1, 5, -1, 100, 1),
-                state.apply(1, 6, Long.MAX_VALUE, 100, 1));
+                state.apply(1, 2, FRIDAY, -Instrument.MAX_PRICE - 1, 1, TickFlags.TRADE),
+                state.apply(1, 3, FRIDAY, Instrument.MAX_PRICE + 1, 1, TickFlags.TRADE),
+                state.apply(1, 4, FRIDAY, 100, -1, TickFlags.TRADE),
+                state.apply(1, 5, -1, 100, 1, TickFlags.TRADE),
+                state.apply(1, 6, Long.MAX_VALUE, 100, 1, TickFlags.TRADE));
         assertThat(outcomes).containsOnly(TickOutcome.INVALID);
         assertThat(record(state, StateRules.DEFAULT)).isEqualTo(before);
     }
@@ -124,15 +126,16 @@ class InstrumentStateTest {
         InstrumentState state = state(rules);
         int taken = 0;
         for (int i = 1; i <= 1_000_000; i++) {
-            if (state.apply(1, i, FRIDAY, Instrument.MAX_PRICE, Instrument.MAX_SIZE) == TickOutcome.APPLIED) {
+            if (state.apply(1, i, FRIDAY, 10_000_000_000_000L, 10_000_000_000_000L, TickFlags.TRADE)
+                    == TickOutcome.APPLIED) {
                 taken++;
             }
         }
         long[] record = record(state, rules);
-        assertThat(taken).isEqualTo(Long.MAX_VALUE / Instrument.MAX_SIZE);
+        assertThat(taken).isEqualTo(Long.MAX_VALUE / 10_000_000_000_000L);
         assertThat(record[7]).isEqualTo(taken * Instrument.MAX_SIZE);
         for (int column = 9; column <= 16; column++) {
-            assertThat(record[column]).as("column %d", column).isEqualTo(Instrument.MAX_PRICE * 10_000);
+            assertThat(record[column]).as("column %d", column).isEqualTo(100_000_000_000_000_000L);
         }
     }
 
@@ -171,7 +174,7 @@ class InstrumentStateTest {
     }
 
     private static TickOutcome apply(InstrumentState state, ReferenceState.Tick tick) {
-        return state.apply(1, tick.sequence(), tick.time(), tick.price(), tick.size());
+        return state.apply(1, tick.sequence(), tick.time(), tick.price(), tick.size(), TickFlags.TRADE);
     }
 
     private static InstrumentState state(StateRules rules) {

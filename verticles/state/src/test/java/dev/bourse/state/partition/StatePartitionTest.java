@@ -9,6 +9,7 @@ import dev.bourse.shared.message.StateBatch;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.TickBatch;
 import dev.bourse.shared.message.TickBatchBuilder;
+import dev.bourse.shared.message.TickFlags;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.instrument.TickOutcome;
@@ -78,7 +79,7 @@ class StatePartitionTest {
                         new Tick(0, 2, START - 5_000, 99, 1),
                         new Tick(0, 3, START - 5_001, 98, 1),
                         new Tick(0, 3, START, 97, 1),
-                        new Tick(0, 6, START, -1, 1),
+                        new Tick(0, 6, START, 100, -1),
                         new Tick(9, 1, START, 100, 1)),
                 1));
         TickCounts counts = partition.counts();
@@ -134,7 +135,7 @@ class StatePartitionTest {
         long before = threads.getCurrentThreadAllocatedBytes();
         for (int i = 50_000; i < 60_000; i++) {
             Tick tick = ticks.get(i);
-            partition.apply(1, 0, tick.sequence(), tick.time(), tick.price(), tick.size(), record, 0);
+            partition.apply(1, 0, tick.sequence(), tick.time(), tick.price(), tick.size(), TickFlags.TRADE, record);
         }
         // Allows for the dates at a change of day and for measuring. One object per tick would take 160,000 bytes.
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(16_000);
@@ -142,7 +143,15 @@ class StatePartitionTest {
 
     private static void apply(StatePartition partition, List<Tick> ticks, long[] record) {
         for (Tick tick : ticks) {
-            partition.apply(1, tick.instrument(), tick.sequence(), tick.time(), tick.price(), tick.size(), record, 0);
+            partition.apply(
+                    1,
+                    tick.instrument(),
+                    tick.sequence(),
+                    tick.time(),
+                    tick.price(),
+                    tick.size(),
+                    TickFlags.TRADE,
+                    record);
         }
     }
 
@@ -203,7 +212,8 @@ class StatePartitionTest {
 
     private static TickBatch batch(List<Tick> ticks, long sequence) {
         TickBatchBuilder builder = new TickBatchBuilder(ticks.size());
-        ticks.forEach(t -> builder.add(t.instrument(), t.sequence(), t.time(), t.price(), t.size(), 0));
+        ticks.forEach(
+                t -> builder.add(t.instrument(), t.sequence(), t.time(), t.price(), t.size(), TickFlags.TRADE, 0));
         return builder.build(new BatchHeader(0, 1, sequence, START, 0, 0));
     }
 }
