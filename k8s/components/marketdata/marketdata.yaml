@@ -1,5 +1,5 @@
 # The public market data of the exchange. Two equal pods read the outputs of the exchange independently. Each has a
-# volume for candles and snapshots, which cannot be restored after the nodes have deleted old outputs.
+# volume for snapshots, which cannot be restored after the nodes have deleted old outputs.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

@@ -1392,11 +1392,12 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [symbol, resolution, candles]
+                required: [symbol, resolution, complete, candles]
                 additionalProperties: false
                 properties:
                   symbol: {type: string}
                   resolution: {type: integer, description: Length of a candle in seconds}
+                  complete: {type: boolean, description: 'False if older candles may be missing, because the history has not answered'}
                   candles: {type: array, items: {$ref: '#/components/schemas/Candle'}}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}

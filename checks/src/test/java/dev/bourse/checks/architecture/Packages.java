@@ -69,7 +69,6 @@ final class Packages {
             "reporting.rest",
             "reporting.storage",
             "marketdata",
-            "marketdata.archive",
             "marketdata.multicast",
             "marketdata.outputs",
             "marketdata.reader",

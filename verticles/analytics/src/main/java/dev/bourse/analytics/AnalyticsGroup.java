@@ -1,42 +1,28 @@
 package dev.bourse.analytics;
 
 import dev.bourse.analytics.replica.Replica;
+import dev.bourse.analytics.rest.RestApi;
 import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.follow.ModelHost;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.config.HostPort;
 import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.http.Origin;
 import dev.bourse.shared.http.SessionSource;
-import dev.bourse.shared.launch.DedicatedVertx;
-import dev.bourse.shared.launch.Group;
+import dev.bourse.shared.launch.ServiceGroup;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import org.agrona.CloseHelper;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The analytics group: a replica of the exchange on its own thread, and a REST server on its own Vert.x. */
-public final class AnalyticsGroup implements Group {
-    private static final Logger LOG = LoggerFactory.getLogger(AnalyticsGroup.class);
+public final class AnalyticsGroup extends ServiceGroup {
     private static final String NAME = "analytics";
     /** Most queries that wait for the replica. Each of them may read all accounts. */
     private static final int MAX_QUERIES = 64;
 
     private final Function<Settings, FollowedOutputs.Source> sources;
-    private final Optional<SessionSource> sessions;
-    private final List<AutoCloseable> opened = new ArrayList<>();
-    private volatile Supplier<Future<?>> stop = Future::succeededFuture;
-    private volatile int port;
-    private volatile Optional<Origin> origin = Optional.empty();
 
     /** Follows the exchange in the settings. */
     public AnalyticsGroup() {
@@ -53,13 +39,8 @@ public final class AnalyticsGroup implements Group {
      * @param sessions the gateway in this process, empty to use the gateway in the settings
      */
     public AnalyticsGroup(Function<Settings, FollowedOutputs.Source> sources, Optional<SessionSource> sessions) {
+        super(NAME, sessions);
         this.sources = sources;
-        this.sessions = sessions;
-    }
-
-    @Override
-    public String name() {
-        return NAME;
     }
 
     @Override
@@ -69,59 +50,27 @@ public final class AnalyticsGroup implements Group {
     }
 
     @Override
-    public Future<?> deploy(Node node, Settings settings) {
+    protected Future<?> start(Node node, Settings settings, Vertx vertx) {
         AnalyticsOptions options = AnalyticsOptions.from(settings);
         ModelSnapshots snapshots = new ModelSnapshots(NAME, Replica.LAYOUT, options.snapshots());
         ModelHost<Replica> replica =
                 new ModelHost<>(sources.apply(settings), snapshots, Replica::new, node.clock(), MAX_QUERIES);
-        Vertx vertx = DedicatedVertx.start(2);
-        stop = () -> stop(node.vertx(), vertx);
-        SessionSource sessionSource =
-                sessions.orElseGet(() -> options.sessions().source(vertx));
-        AnalyticsServer server = new AnalyticsServer(options, replica, sessionSource, node.clock());
-        return vertx.deployVerticle(server)
-                .onSuccess(deployed -> port = server.port())
-                .onSuccess(deployed -> {
-                    opened.add(replica);
+        return listen(
+                        vertx,
+                        node.clock(),
+                        options.address(),
+                        options.sessions(),
+                        sessions -> new RestApi(vertx, replica, sessions, node.clock()).router())
+                .onSuccess(listening -> {
+                    closeOnStop(node, replica);
                     replica.start();
                     replica.measure(node.telemetry());
-                    HostPort address = options.address().withPort(port);
-                    origin = Origin.of("http://" + address.local());
-                    LOG.info("analytics: listening on {}", address);
                 });
-    }
-
-    /** The port of the REST server. Valid after the deployment. */
-    public int port() {
-        return port;
-    }
-
-    /** The address for clients on this machine, empty before the deployment. */
-    public Optional<Origin> origin() {
-        return origin;
     }
 
     @Override
     public Optional<String> announcement() {
-        return origin.map(
-                address -> "Analytics for operators and auditors are at " + address + "/v1/analytics/accounts");
-    }
-
-    @Override
-    public Future<?> stop() {
-        return stop.get();
-    }
-
-    /**
-     * Closes the replica on a worker, because this waits for the replica's thread. The worker belongs to the cluster's
-     * Vert.x, because the local one is closed here.
-     */
-    private Future<?> stop(Vertx cluster, Vertx server) {
-        stop = Future::succeededFuture;
-        return cluster.executeBlocking(() -> {
-                    CloseHelper.closeAll(opened.reversed());
-                    return true;
-                })
-                .eventually(server::close);
+        return origin().map(
+                        address -> "Analytics for operators and auditors are at " + address + "/v1/analytics/accounts");
     }
 }

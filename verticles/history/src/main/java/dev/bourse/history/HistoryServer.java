@@ -6,18 +6,16 @@ import dev.bourse.history.query.QueryException;
 import dev.bourse.history.query.QueryLimits;
 import dev.bourse.shared.access.SessionReader;
 import dev.bourse.shared.http.ApiRequest;
+import dev.bourse.shared.http.BearerTokens;
 import dev.bourse.shared.http.Contract;
 import dev.bourse.shared.http.ContractRouter;
-import dev.bourse.shared.http.HttpListener;
 import dev.bourse.shared.http.Operations;
 import dev.bourse.shared.http.Reply;
-import dev.bourse.shared.http.SessionFollower;
-import dev.bourse.shared.http.SessionSource;
 import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
 import dev.bourse.shared.time.Clock;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -30,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Serves {@code /v1/history} by the OpenAPI contract, to every user with an access token. All tables have public market
  * data, but queries are expensive. Runs on one event loop, and queries on workers.
  */
-final class HistoryServer extends VerticleBase {
+final class HistoryServer {
     /** The group whose calls of the contract are answered here. */
     static final String GROUP = "history";
 
@@ -39,55 +37,30 @@ final class HistoryServer extends VerticleBase {
     /** Queries at a time, running or waiting. */
     private static final int MAX_QUERIES = 8;
 
-    private final HistoryOptions options;
+    private final Vertx vertx;
+    private final QueryLimits most;
     private final HistoryDatabase database;
-    private final SessionSource sessions;
     private final Clock clock;
     private int queries;
-    private volatile int port;
 
-    HistoryServer(HistoryOptions options, HistoryDatabase database, SessionSource sessions, Clock clock) {
-        this.options = options;
+    HistoryServer(Vertx vertx, QueryLimits most, HistoryDatabase database, Clock clock) {
+        this.vertx = vertx;
+        this.most = most;
         this.database = database;
-        this.sessions = sessions;
         this.clock = clock;
     }
 
-    /** The port of the server. Valid after the start. */
-    int port() {
-        return port;
-    }
-
-    @Override
-    public Future<?> start() {
-        SessionReader reader = new SessionReader(options.sessions().key());
-        return SessionFollower.start(vertx, sessions, reader, clock)
-                .compose(asked -> router(reader))
-                .compose(
-                        router -> new HttpListener(vertx, GROUP, HttpListener.bounded(options.address())).start(router))
-                .onSuccess(server -> port = server.actualPort());
-    }
-
-    private Future<Router> router(SessionReader reader) {
+    Future<Router> router(SessionReader reader) {
         return Contract.read(vertx, GROUP).map(contract -> {
             Operations operations = new Operations(contract).put("queryHistory", this::query);
             Router router = Router.router(vertx);
             router.route().handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));
             router.route().subRouter(ContractRouter.create(vertx, contract, (operation, context) -> {
-                authorise(reader, context.request().getHeader(HttpHeaders.AUTHORIZATION));
+                BearerTokens.require(reader, context.request().getHeader(HttpHeaders.AUTHORIZATION), clock.millis());
                 return operations.answer(operation, context);
             }));
             return router;
         });
-    }
-
-    private void authorise(SessionReader reader, @Nullable String authorization) {
-        switch (reader.bearer(authorization, clock.millis())) {
-            case SessionReader.Nobody nobody ->
-                throw Problem.of(ErrorCode.NOT_AUTHENTICATED).field("Authorization");
-            case SessionReader.Unknown unknown -> throw Problem.of(ErrorCode.SESSIONS_UNKNOWN, unknown.reason());
-            case SessionReader.Live live -> {}
-        }
     }
 
     private Future<Reply> query(ApiRequest request) {
@@ -96,7 +69,6 @@ final class HistoryServer extends VerticleBase {
         }
         Map<String, @Nullable Object> body = Objects.requireNonNull(request.body());
         String sql = String.valueOf(body.get("sql"));
-        QueryLimits most = options.query();
         long rows = body.get("limit") instanceof Number limit ? Math.min(limit.longValue(), most.rows()) : most.rows();
         QueryLimits limits = new QueryLimits(most.time(), most.megabytes(), most.threads(), rows);
         queries++;

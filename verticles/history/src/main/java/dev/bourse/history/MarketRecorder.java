@@ -21,6 +21,7 @@ final class MarketRecorder extends ModelHost<RecordedMarket> {
 
     private final TableWriter trades;
     private final TableWriter books;
+    private volatile long recordedUntil;
 
     MarketRecorder(
             FollowedOutputs.Source outputs,
@@ -31,6 +32,11 @@ final class MarketRecorder extends ModelHost<RecordedMarket> {
         super(outputs, new ModelSnapshots(NAME, RecordedMarket.LAYOUT, snapshots), RecordedMarket::new, clock, 1);
         this.trades = trades;
         this.books = books;
+    }
+
+    /** The time of the last recorded output in microseconds. Safe for all threads. */
+    long recordedUntil() {
+        return recordedUntil;
     }
 
     @Override
@@ -53,6 +59,7 @@ final class MarketRecorder extends ModelHost<RecordedMarket> {
         OutputPosition position = new OutputPosition(market.number(), market.origin());
         write(market.trades(), trades, position);
         write(market.books(), books, position);
+        recordedUntil = market.time();
     }
 
     private static void write(RowBuilder rows, TableWriter to, OutputPosition position) {

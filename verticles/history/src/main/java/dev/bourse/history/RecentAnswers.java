@@ -11,6 +11,9 @@ final class RecentAnswers<Q, A> {
     private static final int MAX_ANSWERS = 1_000;
     private static final long VALID_MILLIS = 10_000;
 
+    /** Questions without an answer yet. Public calls cause them, so more are refused. */
+    private static final int MAX_OPEN = 8;
+
     private final Clock clock;
     private final Map<Q, Answer<A>> answers = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
@@ -20,6 +23,8 @@ final class RecentAnswers<Q, A> {
             return size() > MAX_ANSWERS;
         }
     };
+
+    private int open;
 
     private record Answer<A>(long millis, Future<A> value) {}
 
@@ -32,8 +37,12 @@ final class RecentAnswers<Q, A> {
         Answer<A> known = answers.get(question);
         long now = clock.millis();
         if (known == null || known.value().failed() || Math.abs(now - known.millis()) > VALID_MILLIS) {
+            if (open == MAX_OPEN) {
+                return Future.failedFuture("the history answers " + MAX_OPEN + " such requests already");
+            }
+            open++;
             answers.remove(question);
-            known = new Answer<>(now, ask.get());
+            known = new Answer<>(now, ask.get().onComplete(answered -> open--));
             answers.put(question, known);
         }
         return known.value();

@@ -28,7 +28,7 @@ final class Recorders {
     private final HistoryOptions options;
     private final HistoryFolder history;
     private final List<LogRecorder> logs = new ArrayList<>();
-    private Optional<MarketRecorder> market = Optional.empty();
+    private volatile Optional<MarketRecorder> market = Optional.empty();
     private Optional<FileChannel> lock = Optional.empty();
 
     Recorders(Node node, HistoryOptions options, HistoryFolder history) {
@@ -59,6 +59,11 @@ final class Recorders {
         long created = logsCreated();
         record(Stage.TICKS, node.logs().ticks(), HistoryTable.TICKS, lost, created);
         record(Stage.SIGNALS, node.logs().signals(), HistoryTable.SIGNALS, lost, created);
+    }
+
+    /** The time in microseconds up to which the trades of the exchange are recorded. */
+    long tradesUntil() {
+        return market.map(MarketRecorder::recordedUntil).orElse(0L);
     }
 
     /** Starts to record. */

@@ -4,7 +4,6 @@ import dev.bourse.exchange.client.ExchangeAddress;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
-import dev.bourse.marketdata.archive.CandleArchive;
 import dev.bourse.marketdata.market.MarketLimits;
 import dev.bourse.marketdata.market.MarketListener;
 import dev.bourse.marketdata.market.MarketModel;
@@ -15,42 +14,26 @@ import dev.bourse.marketdata.publish.LatestSnapshots;
 import dev.bourse.marketdata.publish.TradeBatch;
 import dev.bourse.marketdata.reader.MarketReader;
 import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.config.HostPort;
 import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.http.Origin;
 import dev.bourse.shared.http.SessionSource;
-import dev.bourse.shared.launch.DedicatedVertx;
-import dev.bourse.shared.launch.Group;
-import dev.bourse.shared.telemetry.Health;
-import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.shared.launch.ServiceGroup;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.agrona.CloseHelper;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The market data group: a thread that maintains the market, a media driver for multicast, and a server with its own
  * Vert.x.
  */
-public final class MarketDataGroup implements Group {
-    private static final Logger LOG = LoggerFactory.getLogger(MarketDataGroup.class);
+public final class MarketDataGroup extends ServiceGroup {
     private static final String NAME = "marketdata";
     private static final int MAX_DEPTH = 50;
     private static final int TRADE_BATCHES = 8_192;
 
     private final Source source;
     private final boolean multicastByDefault;
-    private final Optional<SessionSource> sessions;
-    private final List<AutoCloseable> resources = new ArrayList<>();
-    private volatile Supplier<Future<?>> stop = Future::succeededFuture;
-    private volatile int port;
-    private volatile Optional<Origin> origin = Optional.empty();
 
     /** Provides the outputs of the exchange. */
     @FunctionalInterface
@@ -66,8 +49,8 @@ public final class MarketDataGroup implements Group {
     }
 
     private MarketDataGroup(Source source, boolean multicastByDefault, Optional<SessionSource> sessions) {
+        super(NAME, sessions);
         this.source = source;
-        this.sessions = sessions;
         this.multicastByDefault = multicastByDefault;
     }
 
@@ -81,73 +64,33 @@ public final class MarketDataGroup implements Group {
     }
 
     @Override
-    public String name() {
-        return NAME;
-    }
-
-    @Override
     public void check(Settings settings) {
         MarketDataOptions.from(settings, multicastByDefault);
         ExchangeAddress.from(settings);
     }
 
     @Override
-    public Future<?> deploy(Node node, Settings settings) {
+    protected Future<?> start(Node node, Settings settings, Vertx vertx) {
         MarketDataOptions options = MarketDataOptions.from(settings, multicastByDefault);
-        Vertx vertx = DedicatedVertx.start(4);
-        stop = () -> stop(node.vertx(), vertx);
-        return vertx.executeBlocking(() -> open(vertx, node, settings, options))
-                .compose(server -> vertx.deployVerticle(server).onSuccess(deployed -> {
-                    port = server.port();
-                    settings.follow(MarketDataOptions::requests, server::changeRequests);
-                }))
-                .onSuccess(deployed -> {
-                    HostPort address = options.address().withPort(port);
-                    origin = Origin.of("http://" + address.local());
-                    LOG.info("listening on {}", address);
-                });
-    }
-
-    /** The port of the server, valid after deployment. */
-    public int port() {
-        return port;
-    }
-
-    /** The address for programs on this machine, empty before deployment. */
-    public Optional<Origin> origin() {
-        return origin;
+        return vertx.executeBlocking(() -> open(node, settings, options))
+                .compose(market -> listen(
+                        vertx, node.clock(), options.address(), options.access().sessions(), sessions -> {
+                            MarketDataServer server = new MarketDataServer(vertx, node, options, market, sessions);
+                            settings.follow(MarketDataOptions::requests, server::changeRequests);
+                            return server.start();
+                        }));
     }
 
     @Override
     public Optional<String> announcement() {
-        return origin.map(address -> "Market data is at " + address + "/v1/marketdata/instruments");
+        return origin().map(address -> "Market data is at " + address + "/v1/marketdata/instruments");
     }
 
-    @Override
-    public Future<?> stop() {
-        return stop.get();
-    }
-
-    /**
-     * Runs on the cluster's Vert.x, which outlives the local one. The market's thread ends first, and a worker may wait
-     * for it.
-     */
-    private Future<?> stop(Vertx cluster, Vertx server) {
-        stop = Future::succeededFuture;
-        return cluster.executeBlocking(() -> {
-                    CloseHelper.closeAll(resources.reversed());
-                    return true;
-                })
-                .eventually(server::close);
-    }
-
-    private MarketDataServer open(Vertx vertx, Node node, Settings settings, MarketDataOptions options) {
+    private MarketDataServer.Market open(Node node, Settings settings, MarketDataOptions options) {
         FollowedOutputs.Source outputs = source.open(settings, options);
         MarketDataOptions.History history = options.history();
         ModelSnapshots snapshots = new ModelSnapshots(
                 NAME, MarketModel.LAYOUT, options.journal().isPresent() ? SnapshotOptions.none() : history.snapshots());
-        CandleArchive archive = CandleArchive.of(history.folder().resolve("candles"));
-        resources.add(archive);
         OneToOneConcurrentArrayQueue<TradeBatch> trades = new OneToOneConcurrentArrayQueue<>(TRADE_BATCHES);
         LatestSnapshots latest = new LatestSnapshots(options.maxInstruments(), MAX_DEPTH, trades::offer);
         MarketLimits limits = MarketLimits.DEFAULTS.withCalendar(history.calendar());
@@ -156,16 +99,16 @@ public final class MarketDataGroup implements Group {
         if (options.multicast().isPresent()) {
             MarketDataOptions.Multicast channels = options.multicast().get();
             EmbeddedMediaDriver mediaDriver = new EmbeddedMediaDriver();
-            resources.add(mediaDriver);
+            closeOnStop(node, mediaDriver);
             MulticastSender multicast = new MulticastSender(
                     mediaDriver.aeron(), channels.channels(), channels.retainedEvents(), channels.snapshotMessages());
-            markets = () -> new MarketModel(limits, archive, multicast.listener());
+            markets = () -> new MarketModel(limits, multicast.listener());
             sender = multicast;
             node.telemetry().gauge("marketdata.multicast.sent", "messages sent by multicast", multicast::sent);
             node.telemetry()
                     .gauge("marketdata.multicast.requests", "retransmission requests received", multicast::requested);
         } else {
-            markets = () -> new MarketModel(limits, archive, new MarketListener() {});
+            markets = () -> new MarketModel(limits, new MarketListener() {});
             sender = new NoMulticast();
         }
         MarketReader reader = new MarketReader(
@@ -176,34 +119,11 @@ public final class MarketDataGroup implements Group {
                 sender,
                 node.clock(),
                 options.clients().interval().toNanos());
-        resources.add(reader);
+        closeOnStop(node, reader);
         reader.start();
-        MarketDataServer server = new MarketDataServer(
-                options,
-                node.clock(),
-                latest,
-                trades,
-                reader,
-                archive,
-                sessions.orElseGet(() -> options.access().sessions().source(vertx)),
-                node.telemetry());
         reader.measure(node.telemetry());
-        measure(node.telemetry(), archive, latest);
-        return server;
-    }
-
-    private static void measure(Telemetry telemetry, CandleArchive archive, LatestSnapshots latest) {
-        telemetry.gauge("marketdata.instruments", "published instruments", latest::size);
-        telemetry.gauge("marketdata.trades.untold", "trades not sent to WebSocket clients", latest::undelivered);
-        telemetry.gauge("marketdata.candles.written", "candles written to disk", archive::written);
-        telemetry.gauge(
-                "marketdata.candles.cut", "incomplete bytes removed from candle files", archive::truncatedBytes);
-        telemetry
-                .health()
-                .ready(
-                        "candles",
-                        () -> archive.failure()
-                                .map(Health.Status::down)
-                                .orElseGet(() -> Health.Status.up(archive.written() + " written")));
+        node.telemetry().gauge("marketdata.instruments", "published instruments", latest::size);
+        node.telemetry().gauge("marketdata.trades.untold", "trades not sent to WebSocket clients", latest::undelivered);
+        return new MarketDataServer.Market(reader, latest, trades);
     }
 }

@@ -38,11 +38,10 @@ public record MarketDataOptions(
     /**
      * The options of the stored data.
      *
-     * @param folder {@code marketdata.folder}: folder of the candles
      * @param calendar {@code calendar}: trading calendar of daily, weekly and monthly candles
      * @param snapshots {@code marketdata.snapshot-folder}, {@code -interval}, {@code -outputs}: snapshots of the market
      */
-    public record History(Path folder, TradingCalendar calendar, SnapshotOptions snapshots) {}
+    public record History(TradingCalendar calendar, SnapshotOptions snapshots) {}
 
     /**
      * The limits for clients.
@@ -101,9 +100,7 @@ public record MarketDataOptions(
         Path folder = settings.path("marketdata.folder", Path.of("data", "marketdata"));
         Path snapshots = settings.path("marketdata.snapshot-folder", folder.resolve("snapshots"));
         return new History(
-                folder,
-                CalendarOptions.from(settings).calendar(),
-                SnapshotOptions.from(settings, "marketdata", snapshots));
+                CalendarOptions.from(settings).calendar(), SnapshotOptions.from(settings, "marketdata", snapshots));
     }
 
     private static ClientLimits clients(Settings settings) {

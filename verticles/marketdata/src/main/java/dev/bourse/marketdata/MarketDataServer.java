@@ -1,6 +1,5 @@
 package dev.bourse.marketdata;
 
-import dev.bourse.marketdata.archive.CandleArchive;
 import dev.bourse.marketdata.publish.LatestSnapshots;
 import dev.bourse.marketdata.publish.TradeBatch;
 import dev.bourse.marketdata.reader.MarketReader;
@@ -11,19 +10,17 @@ import dev.bourse.marketdata.rest.RestApi;
 import dev.bourse.marketdata.socket.StreamEndpoint;
 import dev.bourse.marketdata.stream.ClientSessions;
 import dev.bourse.shared.access.SessionReader;
+import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.http.Contract;
-import dev.bourse.shared.http.HttpListener;
-import dev.bourse.shared.http.SessionFollower;
-import dev.bourse.shared.http.SessionSource;
 import dev.bourse.shared.http.limit.Address;
 import dev.bourse.shared.http.limit.TokenBuckets;
 import dev.bourse.shared.http.socket.SocketServer;
 import dev.bourse.shared.telemetry.Telemetry;
 import dev.bourse.shared.time.Clock;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
@@ -31,7 +28,7 @@ import java.util.List;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 
 /** Serves REST and WebSocket clients on one event loop, from immutable snapshots of the market. */
-final class MarketDataServer extends VerticleBase {
+final class MarketDataServer {
     private static final int MAX_DEPTH = 50;
     private static final long CHECK_MILLIS = 500;
     /** Addresses whose request rates are tracked. */
@@ -39,39 +36,36 @@ final class MarketDataServer extends VerticleBase {
 
     private final MarketDataOptions options;
     private final Clock clock;
-    private final LatestSnapshots latest;
-    private final OneToOneConcurrentArrayQueue<TradeBatch> trades;
-    private final MarketReader reader;
-    private final CandleArchive archive;
+    private final Vertx vertx;
+    private final Context eventLoop;
+    private final Market market;
+    private final HistoryQueries history;
     private final Telemetry telemetry;
     private final InstrumentLookup lookup;
-    private final SessionSource sessionSource;
-    private final SessionReader sessionReader;
     private final Entitlements entitlements;
     private final ClientSessions sessions;
     private final StreamEndpoint streamEndpoint;
     private final TokenBuckets<Address> rateLimits;
-    private volatile int port;
 
-    MarketDataServer(
-            MarketDataOptions options,
-            Clock clock,
-            LatestSnapshots latest,
-            OneToOneConcurrentArrayQueue<TradeBatch> trades,
-            MarketReader reader,
-            CandleArchive archive,
-            SessionSource sessionSource,
-            Telemetry telemetry) {
+    /**
+     * The market, as its thread offers it.
+     *
+     * @param reader answers queries
+     * @param latest the newest snapshot of each instrument
+     * @param trades the trades that were not sent to clients yet
+     */
+    record Market(MarketReader reader, LatestSnapshots latest, OneToOneConcurrentArrayQueue<TradeBatch> trades) {}
+
+    /** Call it on the server's event loop. */
+    MarketDataServer(Vertx vertx, Node node, MarketDataOptions options, Market market, SessionReader sessionReader) {
+        this.vertx = vertx;
         this.options = options;
-        this.clock = clock;
-        this.latest = latest;
-        this.trades = trades;
-        this.reader = reader;
-        this.archive = archive;
-        this.telemetry = telemetry;
-        lookup = new InstrumentLookup(latest);
-        this.sessionSource = sessionSource;
-        sessionReader = new SessionReader(options.access().sessions().key());
+        this.market = market;
+        eventLoop = vertx.getOrCreateContext();
+        clock = node.clock();
+        telemetry = node.telemetry();
+        history = new HistoryQueries(market.reader(), node.vertx().eventBus(), vertx);
+        lookup = new InstrumentLookup(market.latest());
         entitlements = new Entitlements(options.access().depthKeys(), sessionReader, clock, MAX_DEPTH);
         MarketDataOptions.ClientLimits clients = options.clients();
         sessions = new ClientSessions(clock.nanos());
@@ -85,25 +79,17 @@ final class MarketDataServer extends VerticleBase {
 
     /** Changes the requests a second from one address. Thread-safe. */
     void changeRequests(int perSecond) {
-        context.runOnContext(called -> rateLimits.change(perSecond, 2.0 * perSecond, MAX_ADDRESSES));
+        eventLoop.runOnContext(called -> rateLimits.change(perSecond, 2.0 * perSecond, MAX_ADDRESSES));
     }
 
-    /** The port of the server, valid after deployment. */
-    int port() {
-        return port;
-    }
-
-    @Override
-    public Future<?> start() {
+    /** Starts to send updates, and returns the routes. */
+    Future<Router> start() {
         vertx.setPeriodic(Math.max(1, options.clients().interval().toMillis() / 2), timer -> tick());
-        Future<Void> firstSessions = SessionFollower.start(vertx, sessionSource, sessionReader, clock);
-        return firstSessions
-                .compose(read -> Contract.read(vertx, RestApi.GROUP))
-                .compose(contract -> listen(router(contract)));
+        return Contract.read(vertx, RestApi.GROUP).map(this::router);
     }
 
     private Router router(Contract contract) {
-        HistoryQueries history = new HistoryQueries(reader, archive, vertx);
+
         SocketServer<StreamEndpoint.Client> sockets = new SocketServer<>(
                 RestApi.GROUP, contract, options.clients().sockets(), clock, telemetry, streamEndpoint);
         vertx.setPeriodic(CHECK_MILLIS, timer -> sockets.check());
@@ -124,15 +110,9 @@ final class MarketDataServer extends VerticleBase {
         context.next();
     }
 
-    private Future<HttpServer> listen(Router router) {
-        return new HttpListener(vertx, "marketdata", HttpListener.bounded(options.address()))
-                .start(router)
-                .onSuccess(server -> port = server.actualPort());
-    }
-
     private void tick() {
         List<TradeBatch> fresh = new ArrayList<>();
-        trades.drainTo(fresh, trades.capacity());
-        sessions.tick(latest, fresh);
+        market.trades().drainTo(fresh, market.trades().capacity());
+        sessions.tick(market.latest(), fresh);
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.exchange.output.ExchangeReplacedException;
 import dev.bourse.marketdata.rest.RestApi;
 import dev.bourse.shared.access.Role;
+import dev.bourse.shared.bus.TradeCandle;
+import dev.bourse.shared.bus.TradeCandleRequest;
 import dev.bourse.shared.cluster.Eventually;
 import dev.bourse.shared.cluster.TestNode;
 import dev.bourse.shared.config.Settings;
@@ -14,13 +16,18 @@ import dev.bourse.shared.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientAgent;
+import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -120,6 +127,41 @@ class RolesIT {
                 .isEqualTo(503);
         assertThat(status("/v1/marketdata/stream", "")).isEqualTo(503);
         assertThat(status("/openapi.json", "")).isEqualTo(200);
+    }
+
+    @Test
+    @DisplayName("E5: candles that are no longer in memory come from the history, and are reported missing without it")
+    void oldCandles() {
+        for (int second = 0; second < 961; second++) {
+            core.buy(1, 9_990);
+            core.sell(1, 9_990);
+            core.advance(1_000_000);
+        }
+        String firstTwo =
+                "/v1/marketdata/candles?symbol=ACME/USD&resolution=1&endTime=" + (CoreOutputs.START + 2_000_000);
+        Eventually.equal(false, () -> json(firstTwo).getBoolean("complete"));
+        JsonObject inMemory = json(firstTwo).getJsonArray("candles").getJsonObject(0);
+
+        Objects.requireNonNull(node)
+                .node()
+                .vertx()
+                .eventBus()
+                .<JsonObject>consumer(TradeCandleRequest.ADDRESS, message -> {
+                    long start = TradeCandleRequest.of(message.body()).to() - 1_000_000;
+                    message.reply(JsonArray.of(
+                            new TradeCandle(start, 9_990, 9_990, 9_990, 9_990, 1, BigInteger.valueOf(9_990), 1)
+                                    .json()));
+                });
+
+        Eventually.equal(true, () -> json(firstTwo).getBoolean("complete"));
+        assertThat(json(firstTwo).getJsonArray("candles"))
+                .containsExactly(inMemory.copy().put("start", CoreOutputs.START), inMemory);
+    }
+
+    private JsonObject json(String path) {
+        return TestNode.await(http.request(HttpMethod.GET, group.port(), "127.0.0.1", path)
+                        .compose(request -> request.send().compose(HttpClientResponse::body)))
+                .toJsonObject();
     }
 
     private String authorization(String user) {

@@ -3,15 +3,16 @@ package dev.bourse.reporting;
 import dev.bourse.database.Database;
 import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.reporting.query.Reconciliation;
+import dev.bourse.reporting.query.Reports;
 import dev.bourse.reporting.rest.AccountSource;
+import dev.bourse.reporting.rest.RestApi;
 import dev.bourse.reporting.storage.ReportWriter;
 import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.config.HostPort;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.http.Origin;
 import dev.bourse.shared.http.SessionSource;
-import dev.bourse.shared.launch.DedicatedVertx;
-import dev.bourse.shared.launch.Group;
+import dev.bourse.shared.launch.ServiceGroup;
 import dev.bourse.shared.telemetry.Health;
 import dev.bourse.shared.telemetry.Telemetry;
 import dev.bourse.shared.time.Clock;
@@ -22,22 +23,16 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The reporting group: a reader of the exchange's outputs, a writer to the database and a REST server. It starts
  * without the database, and writes as soon as that is available.
  */
-public final class ReportingGroup implements Group {
-    private static final Logger LOG = LoggerFactory.getLogger(ReportingGroup.class);
+public final class ReportingGroup extends ServiceGroup {
     private static final String NAME = "reporting";
 
     private final Function<Settings, FollowedOutputs.Source> sources;
     private final Optional<Gateway> gateway;
-    private volatile Supplier<Future<?>> stop = Future::succeededFuture;
-    private volatile int port;
-    private volatile Optional<Origin> origin = Optional.empty();
 
     /**
      * A gateway in the same process.
@@ -57,13 +52,9 @@ public final class ReportingGroup implements Group {
      * @param gateway the gateway in this process, empty to use the gateway in the settings
      */
     public ReportingGroup(Function<Settings, FollowedOutputs.Source> sources, Optional<Gateway> gateway) {
+        super(NAME, gateway.map(Gateway::sessions));
         this.sources = sources;
         this.gateway = gateway;
-    }
-
-    @Override
-    public String name() {
-        return NAME;
     }
 
     @Override
@@ -73,51 +64,31 @@ public final class ReportingGroup implements Group {
     }
 
     @Override
-    public Future<?> deploy(Node node, Settings settings) {
+    protected Future<?> start(Node node, Settings settings, Vertx vertx) {
         ReportingOptions options = ReportingOptions.from(settings);
         FollowedOutputs.Source outputs = sources.apply(settings);
-        Vertx vertx = DedicatedVertx.start(2);
         Database database = Database.of(vertx, options.database());
         ReportWriter writer = new ReportWriter(vertx, database, options.retention());
         ReportingReader reader = ReportingReader.of(outputs, writer, node.clock());
-        ReportingServer server = new ReportingServer(options, database, outputs, users(vertx, options), node.clock());
-        stop = () -> stop(node.vertx(), vertx, reader, writer);
-        return vertx.deployVerticle(server).onSuccess(deployed -> {
-            port = server.port();
-            writer.start(reader::restart);
-            reader.start();
-            measure(node.telemetry(), reader, writer, node.clock());
-            HostPort address = options.address().withPort(port);
-            origin = Origin.of("http://" + address.local());
-            LOG.info("reporting: listening on {}", address);
-        });
-    }
-
-    /** The port of the REST server. Valid after the deployment. */
-    public int port() {
-        return port;
-    }
-
-    /** The address for clients on this machine, empty before the deployment. */
-    public Optional<Origin> origin() {
-        return origin;
+        AccountSource accounts =
+                AccountSource.of(vertx, gateway.map(Gateway::origin).orElse(options.sessions()::gateway));
+        onStop(writer::stop);
+        closeOnStop(node, reader);
+        return listen(vertx, node.clock(), options.address(), options.sessions(), sessions -> {
+                    Reports reports = new Reports(database.pool(), options.calendar());
+                    Reconciliation reconciliation = new Reconciliation(vertx, outputs, reports);
+                    return new RestApi(vertx, reports, reconciliation, sessions, accounts, node.clock()).router();
+                })
+                .onSuccess(listening -> {
+                    writer.start(reader::restart);
+                    reader.start();
+                    measure(node.telemetry(), reader, writer, node.clock());
+                });
     }
 
     @Override
     public Optional<String> announcement() {
-        return origin.map(address -> "Reports are at " + address + "/v1/reports/trades");
-    }
-
-    @Override
-    public Future<?> stop() {
-        return stop.get();
-    }
-
-    private ReportingServer.Users users(Vertx vertx, ReportingOptions options) {
-        SessionSource.Options named = options.sessions();
-        return new ReportingServer.Users(
-                gateway.map(Gateway::sessions).orElseGet(() -> named.source(vertx)),
-                AccountSource.of(vertx, gateway.map(Gateway::origin).orElse(named::gateway)));
+        return origin().map(address -> "Reports are at " + address + "/v1/reports/trades");
     }
 
     private static void measure(Telemetry telemetry, ReportingReader reader, ReportWriter writer, Clock clock) {
@@ -144,16 +115,5 @@ public final class ReportingGroup implements Group {
         return reader.isUpToDate() || writer.time() == 0
                 ? 0
                 : Math.max(0, clock.millis() / 1e3 - writer.time() / (double) TimeUnit.SECONDS.toMicros(1));
-    }
-
-    /** Closes the reader on a worker of the cluster's Vert.x, because this waits for the reader's thread. */
-    private Future<?> stop(Vertx cluster, Vertx own, ReportingReader reader, ReportWriter writer) {
-        stop = Future::succeededFuture;
-        return cluster.executeBlocking(() -> {
-                    reader.close();
-                    return true;
-                })
-                .eventually(writer::stop)
-                .eventually(own::close);
     }
 }

@@ -147,7 +147,6 @@ public enum ErrorCode {
     MODEL_BEHIND(503, "The gateway has not applied all outputs of the exchange yet. Retry the request"),
     DATABASE_UNAVAILABLE(503, "The database does not answer, so nothing was changed. Retry the request"),
     AUDIT_UNAVAILABLE(503, "The call cannot be recorded in the audit log, so it was not executed"),
-    CANDLES_UNREADABLE(503, "Candles of that time cannot be read from disk"),
     UNKNOWN_OUTCOME(504, "The exchange did not answer in time, and the command may have been executed");
 
     private final int status;

@@ -6,6 +6,7 @@ import dev.bourse.exchange.follow.ModelHost;
 import dev.bourse.shared.access.Role;
 import dev.bourse.shared.access.SessionReader;
 import dev.bourse.shared.http.ApiRequest;
+import dev.bourse.shared.http.BearerTokens;
 import dev.bourse.shared.http.Contract;
 import dev.bourse.shared.http.ContractRouter;
 import dev.bourse.shared.http.Operations;
@@ -60,18 +61,12 @@ public final class RestApi {
     }
 
     private void authorise(HttpServerRequest request) {
-        switch (sessions.bearer(request.getHeader(HttpHeaders.AUTHORIZATION), clock.millis())) {
-            case SessionReader.Nobody nobody ->
-                throw Problem.of(ErrorCode.NOT_AUTHENTICATED).field("Authorization");
-            case SessionReader.Unknown unknown -> throw Problem.of(ErrorCode.SESSIONS_UNKNOWN, unknown.reason());
-            case SessionReader.Live live -> {
-                Role role = live.token().role();
-                if (role != Role.OPERATOR && role != Role.AUDITOR) {
-                    throw Problem.of(
-                            ErrorCode.NOT_ALLOWED,
-                            "The role " + role.word() + " may not make this call; allowed are operator and auditor");
-                }
-            }
+        Role role = BearerTokens.require(sessions, request.getHeader(HttpHeaders.AUTHORIZATION), clock.millis())
+                .role();
+        if (role != Role.OPERATOR && role != Role.AUDITOR) {
+            throw Problem.of(
+                    ErrorCode.NOT_ALLOWED,
+                    "The role " + role.word() + " may not make this call; allowed are operator and auditor");
         }
     }
 

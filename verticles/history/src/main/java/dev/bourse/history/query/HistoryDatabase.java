@@ -19,6 +19,7 @@ import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,19 @@ public final class HistoryDatabase {
         run(sql, limits, List.of(), statement -> {
             try (ResultSet rows = statement.executeQuery(sql)) {
                 write(rows, limits.rows(), out);
+            }
+        });
+    }
+
+    /** Runs a query and passes its rows to a reader, until that returns false. The limit of rows does not apply. */
+    public void scan(String sql, QueryLimits limits, Predicate<List<@Nullable Object>> reader) throws IOException {
+        run(sql, limits, List.of(), statement -> {
+            try (ResultSet rows = statement.executeQuery(sql)) {
+                int columns = rows.getMetaData().getColumnCount();
+                boolean wanted = true;
+                while (wanted && rows.next()) {
+                    wanted = reader.test(values(rows, columns));
+                }
             }
         });
     }
@@ -157,15 +171,19 @@ public final class HistoryDatabase {
         long written = 0;
         boolean more = rows.next();
         while (more && written < most) {
-            List<@Nullable Object> values = new ArrayList<>(columns);
-            for (int column = 1; column <= columns; column++) {
-                values.add(value(rows, column));
-            }
-            out.row(values);
+            out.row(values(rows, columns));
             written++;
             more = rows.next();
         }
         out.end(!more);
+    }
+
+    private static List<@Nullable Object> values(ResultSet rows, int columns) throws SQLException {
+        List<@Nullable Object> values = new ArrayList<>(columns);
+        for (int column = 1; column <= columns; column++) {
+            values.add(value(rows, column));
+        }
+        return values;
     }
 
     private static @Nullable Object value(ResultSet rows, int column) throws SQLException {

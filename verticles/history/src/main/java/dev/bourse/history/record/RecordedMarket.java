@@ -65,6 +65,11 @@ public final class RecordedMarket implements ExchangeModel, OutputListener {
         return books;
     }
 
+    /** The time of the last output in microseconds. */
+    public long time() {
+        return time;
+    }
+
     /** The time of output 1 in microseconds, which identifies the exchange. 0 if this output was not read. */
     public long origin() {
         return origin;
@@ -142,6 +147,8 @@ public final class RecordedMarket implements ExchangeModel, OutputListener {
                     .put(of.definition().price(event.price()))
                     .put(of.definition().quantity(event.quantity()))
                     .put(auction ? "auction" : buy ? "sell" : "buy")
+                    .put(event.price())
+                    .put(event.quantity())
                     .end();
         }
         write(of);

@@ -30,7 +30,9 @@ public enum HistoryTable {
             new Column("symbol", "VARCHAR"),
             new Column("price", Column.DECIMAL),
             new Column("quantity", Column.DECIMAL),
-            new Column("aggressor", "VARCHAR")),
+            new Column("aggressor", "VARCHAR"),
+            new Column("price_ticks", "BIGINT"),
+            new Column("quantity_lots", "BIGINT")),
     /** The best prices of the exchange's order books, one row for each change. */
     BOOKS(
             new Column("number", "BIGINT"),

@@ -6,7 +6,7 @@ import dev.bourse.shared.calendar.Period;
 import dev.bourse.shared.calendar.TradingCalendar;
 import java.util.Map;
 
-/** The candles of one instrument, in one ring for each period. Complete candles go to a sink in order. One thread. */
+/** The candles of one instrument, in one ring for each period. One thread. */
 public final class Candles {
     /** Default number of candles in memory for each period, which covers 16 minutes to 10 years. */
     public static final Map<Period, Integer> CAPACITIES = Map.of(
@@ -20,14 +20,10 @@ public final class Candles {
 
     private static final Period[] PERIODS = Period.values();
 
-    private final int instrumentId;
-    private final CandleSink sink;
     private final CandleRing[] rings = new CandleRing[PERIODS.length];
     private long nextEnd = Long.MAX_VALUE;
 
-    public Candles(int instrumentId, Map<Period, Integer> capacities, TradingCalendar calendar, CandleSink sink) {
-        this.instrumentId = instrumentId;
-        this.sink = sink;
+    public Candles(Map<Period, Integer> capacities, TradingCalendar calendar) {
         for (Period period : PERIODS) {
             int capacity = capacities.getOrDefault(period, 2);
             rings[period.ordinal()] = new CandleRing(period, capacity, calendar);
@@ -55,17 +51,11 @@ public final class Candles {
         }
     }
 
-    /**
-     * Reads the candles that {@link #save} wrote. These rings must be empty. Complete candles go to the sink again,
-     * because it may have lost them.
-     */
+    /** Reads the candles that {@link #save} wrote. These rings must be empty. */
     public void load(StateReader in) {
         nextEnd = in.getLong();
         for (CandleRing ring : rings) {
             ring.load(in);
-            for (int position = ring.size() - 1; position >= (ring.isInProgress() ? 1 : 0); position--) {
-                sink.complete(instrumentId, ring.period(), ring.newest(position));
-            }
         }
     }
 
@@ -78,7 +68,6 @@ public final class Candles {
         for (CandleRing ring : rings) {
             if (ring.isDue(timeMicros)) {
                 ring.complete();
-                sink.complete(instrumentId, ring.period(), ring.newest(0));
             } else if (ring.isInProgress()) {
                 nextEnd = Math.min(nextEnd, ring.end());
             }

@@ -8,7 +8,6 @@ import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.ExchangeInstrument;
 import dev.bourse.marketdata.candle.Candle;
 import dev.bourse.marketdata.candle.CandleRing;
-import dev.bourse.marketdata.candle.CandleSink;
 import dev.bourse.marketdata.candle.Candles;
 import dev.bourse.marketdata.market.InstrumentSnapshot.Indication;
 import dev.bourse.marketdata.trade.DayStatistics;
@@ -45,9 +44,9 @@ public final class InstrumentMarket {
     private long stepEnd = Long.MAX_VALUE;
     private boolean changed = true;
 
-    InstrumentMarket(InstrumentDefinition definition, MarketLimits limits, CandleSink sink) {
+    InstrumentMarket(InstrumentDefinition definition, MarketLimits limits) {
         this.definition = definition;
-        candles = new Candles(definition.id(), limits.candles(), limits.calendar(), sink);
+        candles = new Candles(limits.candles(), limits.calendar());
         trades = new TradeRing(limits.trades());
         history = new BookHistory(limits.books());
     }

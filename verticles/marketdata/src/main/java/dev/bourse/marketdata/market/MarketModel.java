@@ -7,9 +7,6 @@ import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.OutputDecoder;
-import dev.bourse.marketdata.candle.Candle;
-import dev.bourse.marketdata.candle.CandleSink;
-import dev.bourse.shared.calendar.Period;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,7 +26,6 @@ public final class MarketModel implements ExchangeModel {
     public static final int LAYOUT = 2;
 
     private final MarketLimits limits;
-    private final CandleSink sink;
     private final OutputDecoder decoder;
     final Map<Integer, AssetDefinition> assets = new HashMap<>();
     private final Int2ObjectHashMap<InstrumentMarket> byId = new Int2ObjectHashMap<>();
@@ -41,9 +37,9 @@ public final class MarketModel implements ExchangeModel {
     /** In microseconds. All trades since this time are known. */
     long completeSince = Long.MIN_VALUE;
 
-    public MarketModel(MarketLimits limits, CandleSink sink, MarketListener listener) {
+    public MarketModel(MarketLimits limits, MarketListener listener) {
         this.limits = limits;
-        this.sink = sink;
+
         decoder = new OutputDecoder(new MarketUpdater(this, listener));
     }
 
@@ -127,18 +123,11 @@ public final class MarketModel implements ExchangeModel {
     }
 
     InstrumentMarket add(InstrumentDefinition definition) {
-        InstrumentMarket instrument = new InstrumentMarket(definition, limits, this::complete);
+        InstrumentMarket instrument = new InstrumentMarket(definition, limits);
         byId.put(definition.id(), instrument);
         bySymbol.put(definition.symbol(), instrument);
         all.add(instrument);
         return instrument;
-    }
-
-    /** A candle that started before the known trades is incomplete. It is published, but not written to disk. */
-    private void complete(int instrument, Period period, Candle candle) {
-        if (candle.start() >= completeSince) {
-            sink.complete(instrument, period, candle);
-        }
     }
 
     AssetDefinition asset(int id) {

@@ -1,7 +1,6 @@
 package dev.bourse.marketdata.rest;
 
 import dev.bourse.exchange.book.InstrumentDefinition;
-import dev.bourse.marketdata.archive.CandleArchive;
 import dev.bourse.marketdata.candle.Candle;
 import dev.bourse.marketdata.candle.CandleRing;
 import dev.bourse.marketdata.market.BookHistory;
@@ -11,6 +10,8 @@ import dev.bourse.marketdata.market.MarketModel;
 import dev.bourse.marketdata.reader.MarketReader;
 import dev.bourse.marketdata.trade.Trade;
 import dev.bourse.marketdata.trade.TradeRing;
+import dev.bourse.shared.bus.TradeCandle;
+import dev.bourse.shared.bus.TradeCandleRequest;
 import dev.bourse.shared.calendar.Period;
 import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
@@ -18,6 +19,8 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -25,24 +28,26 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Answers queries that the newest snapshots cannot answer: past books, orders, candles and trades. The market's thread
- * only copies data. The event loop writes the documents, and workers read files.
+ * only copies data. The event loop writes the documents, and the history has the candles that are no longer in memory.
  */
 public final class HistoryQueries {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryQueries.class);
+    private static final long HISTORY_TIMEOUT_MILLIS = 10_000;
 
     private final MarketReader reader;
-    private final CandleArchive archive;
+    private final EventBus cluster;
     private final Vertx vertx;
 
     /** @param vertx answers arrive on the caller's context of this Vert.x */
-    public HistoryQueries(MarketReader reader, CandleArchive archive, Vertx vertx) {
+    public HistoryQueries(MarketReader reader, EventBus cluster, Vertx vertx) {
         this.reader = reader;
-        this.archive = archive;
+        this.cluster = cluster;
         this.vertx = vertx;
     }
 
@@ -54,6 +59,8 @@ public final class HistoryQueries {
     private record Books(List<BookSnapshot> books, boolean complete) {}
 
     private record Trades(List<Trade> trades, boolean complete) {}
+
+    private record Series(List<Candle> candles, boolean complete) {}
 
     private record InMemory(List<Candle> candles, long oldest, boolean overwritten) {}
 
@@ -146,7 +153,7 @@ public final class HistoryQueries {
         return queryMarket(market -> {
                     CandleRing ring = market(market, of).candles().ring(period);
                     long oldest = ring.size() == 0
-                            ? Long.MAX_VALUE
+                            ? market.completeSince()
                             : ring.newest(ring.size() - 1).start();
                     boolean overwritten = ring.hasOverwritten() || market.since() > 0;
                     return new InMemory(ring.between(query.from(), query.to()), oldest, overwritten);
@@ -155,28 +162,49 @@ public final class HistoryQueries {
                     int missing = limit - found.candles.size();
                     boolean older = found.overwritten && missing > 0 && query.from() < found.oldest;
                     return older
-                            ? vertx.executeBlocking(() -> archive.read(
-                                            of.id(), period, query.from(), Math.min(query.to(), found.oldest), missing))
-                                    .map(disk -> joined(disk, found.candles))
-                                    .onFailure(damaged -> LOG.error("reading candles from disk failed", damaged))
-                                    .recover(damaged -> Future.failedFuture(Problem.of(ErrorCode.CANDLES_UNREADABLE)))
-                            : Future.succeededFuture(found.candles);
+                            ? withHistory(
+                                    new TradeCandleRequest(
+                                            of.symbol(),
+                                            period,
+                                            query.from(),
+                                            Math.min(query.to(), found.oldest),
+                                            missing),
+                                    found.candles)
+                            : Future.succeededFuture(new Series(found.candles, true));
                 })
-                .map(candles -> {
+                .map(series -> {
+                    List<Candle> candles = series.candles;
                     JsonArray array = new JsonArray();
                     candles.subList(Math.max(0, candles.size() - limit), candles.size())
                             .forEach(candle -> array.add(Documents.candle(of, candle)));
                     return new JsonObject()
                             .put("symbol", of.symbol())
                             .put("resolution", period.seconds())
+                            .put("complete", series.complete)
                             .put("candles", array);
                 });
     }
 
-    private static List<Candle> joined(List<Candle> older, List<Candle> newer) {
-        List<Candle> all = new ArrayList<>(older);
-        all.addAll(newer);
-        return all;
+    /** Puts the candles of the history before the newer ones. Without its answer, the series is incomplete. */
+    private Future<Series> withHistory(TradeCandleRequest request, List<Candle> newer) {
+        return cluster.<JsonArray>request(
+                        TradeCandleRequest.ADDRESS,
+                        request.json(),
+                        new DeliveryOptions().setSendTimeout(HISTORY_TIMEOUT_MILLIS))
+                .map(answer -> answer.body().stream().map(fields -> candle(TradeCandle.of((JsonArray) fields))))
+                .map(older -> new Series(Stream.concat(older, newer.stream()).toList(), true))
+                .onFailure(failure -> LOG.debug("the history has not answered {}", request, failure))
+                .otherwise(new Series(newer, false));
+    }
+
+    private static Candle candle(TradeCandle old) {
+        return new Candle(
+                old.start(),
+                new Candle.Prices(old.open(), old.high(), old.low(), old.close()),
+                old.volume(),
+                old.turnover().shiftRight(Long.SIZE).longValue(),
+                old.turnover().longValue(),
+                old.trades());
     }
 
     private static InstrumentMarket market(MarketModel market, InstrumentDefinition of) {

@@ -42,7 +42,7 @@ class FeedPropertyTest {
             random = new SplittableRandom(seed);
             this.lossPerMille = lossPerMille;
             publisher = new FeedPublisher(kept, this::deliver, this::deliver, this::deliver);
-            market = new MarketModel(MarketLimits.DEFAULTS, (id, period, candle) -> {}, publisher.listener());
+            market = new MarketModel(MarketLimits.DEFAULTS, publisher.listener());
             snapshotLoop = publisher.snapshotLoop(market);
             receiver = new FeedReceiver(1 << 14, new FeedListener() {}, this::request);
         }

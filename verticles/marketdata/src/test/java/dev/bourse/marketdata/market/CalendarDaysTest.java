@@ -27,8 +27,8 @@ class CalendarDaysTest {
     private static final TradingCalendar NEW_YORK = TradingCalendar.of(TradingCalendar.US_EQUITIES);
 
     private final ExchangeCore core = new ExchangeCore(16);
-    private final MarketModel market = new MarketModel(
-            MarketLimits.DEFAULTS.withCalendar(NEW_YORK), (id, period, candle) -> {}, new MarketListener() {});
+    private final MarketModel market =
+            new MarketModel(MarketLimits.DEFAULTS.withCalendar(NEW_YORK), new MarketListener() {});
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
     private final CommandWriter writer = new CommandWriter(buffer);
     private final SchedulePlanner planner = new SchedulePlanner(NEW_YORK);

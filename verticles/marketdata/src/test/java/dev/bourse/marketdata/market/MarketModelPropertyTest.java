@@ -31,7 +31,7 @@ class MarketModelPropertyTest {
     @Label("E5: after every command, the rebuilt books equal the core's by order, by level and at the best price")
     void books(@ForAll long seed) {
         RandomMarket randomMarket = new RandomMarket(seed);
-        MarketModel market = new MarketModel(MarketLimits.DEFAULTS, (id, period, candle) -> {}, NO_LISTENER);
+        MarketModel market = new MarketModel(MarketLimits.DEFAULTS, NO_LISTENER);
         for (int i = 0; i < COMMANDS; i++) {
             randomMarket.next(market::onOutput);
             assertThat(market.number()).isEqualTo(randomMarket.core.outputNumber());
@@ -52,7 +52,7 @@ class MarketModelPropertyTest {
     @Label("D2: the indicative price is the one at which the core would match the collected orders")
     void indication(@ForAll long seed) {
         RandomMarket randomMarket = new RandomMarket(seed);
-        MarketModel market = new MarketModel(MarketLimits.DEFAULTS, (id, period, candle) -> {}, NO_LISTENER);
+        MarketModel market = new MarketModel(MarketLimits.DEFAULTS, NO_LISTENER);
         AuctionPrice expected = new AuctionPrice();
         for (int i = 0; i < COMMANDS; i++) {
             randomMarket.next(market::onOutput);
@@ -71,11 +71,8 @@ class MarketModelPropertyTest {
     @Label("E5: candles, trades and statistics exactly equal a simple count of the matches")
     void candles(@ForAll long seed) {
         RandomMarket randomMarket = new RandomMarket(seed);
-        List<String> completed = new ArrayList<>();
-        MarketModel market = new MarketModel(
-                MarketLimits.DEFAULTS,
-                (id, period, candle) -> completed.add(id + " " + period + " " + candle.start()),
-                NO_LISTENER);
+        MarketModel market = new MarketModel(MarketLimits.DEFAULTS, NO_LISTENER);
+
         SimpleCount count = new SimpleCount();
         randomMarket.next(COMMANDS, (buffer, offset, length) -> {
             market.onOutput(buffer, offset, length);
@@ -91,7 +88,6 @@ class MarketModelPropertyTest {
             assertThat(day.turnover()).isEqualTo(count.turnover(id));
             assertThat(instrument.trades().count()).isEqualTo(count.all(id).size());
         }
-        assertThat(completed).doesNotHaveDuplicates();
     }
 
     @Example
@@ -100,8 +96,7 @@ class MarketModelPropertyTest {
         Set<TradingPhase> phases = EnumSet.noneOf(TradingPhase.class);
         Set<String> events = new java.util.TreeSet<>();
         for (long seed = 0; seed < 20; seed++) {
-            MarketModel market =
-                    new MarketModel(MarketLimits.DEFAULTS, (id, period, candle) -> {}, new EventNames(events, phases));
+            MarketModel market = new MarketModel(MarketLimits.DEFAULTS, new EventNames(events, phases));
             new RandomMarket(seed).next(COMMANDS, market::onOutput);
         }
         assertThat(phases).containsExactly(TradingPhase.values());

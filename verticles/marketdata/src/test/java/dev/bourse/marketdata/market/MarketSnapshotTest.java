@@ -7,7 +7,6 @@ import dev.bourse.exchange.snapshot.SnapshotWriter;
 import dev.bourse.shared.calendar.Period;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import net.jqwik.api.ForAll;
@@ -26,25 +25,19 @@ class MarketSnapshotTest {
     @Label("E5: a snapshot and the outputs after it give exactly the same market as all outputs")
     void restoresASnapshot(@ForAll long seed) {
         RandomMarket randomMarket = new RandomMarket(seed);
-        List<String> complete = new ArrayList<>();
-        MarketModel all = market(complete);
+        MarketModel all = market();
         randomMarket.next(COMMANDS, all::onOutput);
-        MarketModel loaded = load(save(all), new ArrayList<>());
+        MarketModel loaded = load(save(all));
         assertThat(save(loaded)).isEqualTo(save(all));
 
-        int before = complete.size();
-        List<String> again = new ArrayList<>();
-        MarketModel continued = load(save(all), again);
-        int offered = again.size();
+        MarketModel continued = load(save(all));
         randomMarket.next(COMMANDS, (buffer, offset, length) -> {
             all.onOutput(buffer, offset, length);
             continued.onOutput(buffer, offset, length);
         });
 
         assertThat(save(continued)).isEqualTo(save(all));
-        assertThat(again.subList(offered, again.size())).isEqualTo(complete.subList(before, complete.size()));
-        // Candles that the archive may have lost in a power failure are offered again.
-        assertThat(complete).containsAll(again.subList(0, offered));
+
         for (int i = 0; i < all.instruments().size(); i++) {
             InstrumentMarket mine = continued.instruments().get(i);
             InstrumentMarket other = all.instruments().get(i);
@@ -62,16 +55,14 @@ class MarketSnapshotTest {
     }
 
     @Property(tries = 20)
-    @Label("E5: a market that starts from the exchange's state has its books and indicative prices,"
-            + " and completes only candles that started later")
+    @Label("E5: a market that starts from the exchange's state has its books and indicative prices")
     void startsFromTheState(@ForAll long seed) {
         RandomMarket randomMarket = new RandomMarket(seed);
-        MarketModel all = market(new ArrayList<>());
+        MarketModel all = market();
         randomMarket.next(COMMANDS, all::onOutput);
         long at = randomMarket.core.outputNumber();
         long time = randomMarket.core.timestamp();
-        List<String> complete = new ArrayList<>();
-        MarketModel seeded = market(complete);
+        MarketModel seeded = market();
         seeded.seed(randomMarket.core.view().exchangeState());
         assertThat(seeded.since()).isEqualTo(at);
         compare(seeded, all, randomMarket);
@@ -81,9 +72,7 @@ class MarketSnapshotTest {
         });
 
         compare(seeded, all, randomMarket);
-        assertThat(complete)
-                .allSatisfy(candle -> assertThat(Long.parseLong(candle.substring(candle.lastIndexOf(' ') + 1)))
-                        .isGreaterThanOrEqualTo(time));
+        assertThat(seeded.completeSince()).isEqualTo(time);
     }
 
     private static void compare(MarketModel seeded, MarketModel all, RandomMarket randomMarket) {
@@ -102,9 +91,8 @@ class MarketSnapshotTest {
         }
     }
 
-    private static MarketModel market(List<String> complete) {
-        return new MarketModel(
-                LIMITS, (id, period, candle) -> complete.add(id + " " + period + " " + candle.start()), NO_LISTENER);
+    private static MarketModel market() {
+        return new MarketModel(LIMITS, NO_LISTENER);
     }
 
     private static byte[] save(MarketModel market) {
@@ -115,10 +103,10 @@ class MarketSnapshotTest {
         return bytes.toByteArray();
     }
 
-    private static MarketModel load(byte[] bytes, List<String> complete) {
+    private static MarketModel load(byte[] bytes) {
         ByteArrayInputStream in = new ByteArrayInputStream(bytes);
         SnapshotReader reader = new SnapshotReader((into, length) -> in.readNBytes(into, 0, length));
-        MarketModel market = market(complete);
+        MarketModel market = market();
         market.load(reader);
         reader.finish();
         return market;

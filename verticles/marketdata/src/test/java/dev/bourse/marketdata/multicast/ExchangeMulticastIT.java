@@ -80,7 +80,7 @@ class ExchangeMulticastIT {
                 Aeron receiving = Aeron.connect(new Aeron.Context().aeronDirectoryName(far.aeronDirectoryName()));
                 MulticastSender sender = new MulticastSender(sending, channels, 1 << 14, 20_000);
                 MulticastReceiver receiver = new MulticastReceiver(receiving, channels, false, new FeedListener() {})) {
-            MarketModel market = new MarketModel(MarketLimits.DEFAULTS, (id, period, candle) -> {}, sender.listener());
+            MarketModel market = new MarketModel(MarketLimits.DEFAULTS, sender.listener());
             sender.follow(market);
             Runnable turn = () -> {
                 outputs.poll((number, buffer, offset, length) -> market.onOutput(buffer, offset, length));

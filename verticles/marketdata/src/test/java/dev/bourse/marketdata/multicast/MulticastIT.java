@@ -43,7 +43,7 @@ class MulticastIT {
                 MulticastSender sender = new MulticastSender(sending, channels, 1 << 14, 20_000);
                 MulticastReceiver receiver =
                         new MulticastReceiver(receiving, channels, reliable, new FeedListener() {})) {
-            MarketModel market = new MarketModel(MarketLimits.DEFAULTS, (id, period, candle) -> {}, sender.listener());
+            MarketModel market = new MarketModel(MarketLimits.DEFAULTS, sender.listener());
             sender.follow(market);
             randomMarket.next(500, market::onOutput);
             sender.skipHistory();

@@ -159,7 +159,7 @@ class RestoredBooksIT {
     }
 
     private static MarketModel market() {
-        return new MarketModel(MarketLimits.DEFAULTS, (id, period, candle) -> {}, new MarketListener() {});
+        return new MarketModel(MarketLimits.DEFAULTS, new MarketListener() {});
     }
 
     private static Map<String, List<String>> books(MarketModel market) {

@@ -72,8 +72,7 @@ class ClientSessionsTest {
 
     private static final class Exchange {
         final RandomMarket randomMarket;
-        final MarketModel market =
-                new MarketModel(MarketLimits.DEFAULTS, (id, period, candle) -> {}, new MarketListener() {});
+        final MarketModel market = new MarketModel(MarketLimits.DEFAULTS, new MarketListener() {});
         final List<TradeBatch> trades = new ArrayList<>();
         final LatestSnapshots latest = new LatestSnapshots(10, 50, trades::add);
 

@@ -9,6 +9,7 @@ import dev.bourse.shared.access.AccessToken;
 import dev.bourse.shared.access.Role;
 import dev.bourse.shared.access.SessionReader;
 import dev.bourse.shared.http.ApiRequest;
+import dev.bourse.shared.http.BearerTokens;
 import dev.bourse.shared.http.Contract;
 import dev.bourse.shared.http.ContractRouter;
 import dev.bourse.shared.http.Operations;
@@ -87,12 +88,7 @@ public final class RestApi {
     }
 
     private AccessToken token(@Nullable String authorization) {
-        return switch (sessions.bearer(authorization, clock.millis())) {
-            case SessionReader.Nobody nobody ->
-                throw Problem.of(ErrorCode.NOT_AUTHENTICATED).field("Authorization");
-            case SessionReader.Unknown unknown -> throw Problem.of(ErrorCode.SESSIONS_UNKNOWN, unknown.reason());
-            case SessionReader.Live live -> live.token();
-        };
+        return BearerTokens.require(sessions, authorization, clock.millis());
     }
 
     /** Only a problem is an answer. All other failures come from the database. */

@@ -1,0 +1,48 @@
+package dev.bourse.history;
+
+import dev.bourse.history.query.HistoryDatabase;
+import dev.bourse.history.query.QueryLimits;
+import dev.bourse.history.query.TradeCandles;
+import dev.bourse.shared.bus.TradeCandle;
+import dev.bourse.shared.bus.TradeCandleRequest;
+import dev.bourse.shared.calendar.TradingCalendar;
+import dev.bourse.shared.cluster.Node;
+import io.vertx.core.Future;
+import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/** Answers market data's requests for old candles on the event bus. Workers run the queries. */
+final class TradeCandleQueries {
+    private static final int FAILED = 500;
+
+    private final MessageConsumer<JsonObject> consumer;
+
+    /** @param recordedUntil the time in microseconds up to which the history has the exchange's trades */
+    TradeCandleQueries(
+            Node node,
+            HistoryDatabase database,
+            QueryLimits limits,
+            TradingCalendar calendar,
+            LongSupplier recordedUntil) {
+        TradeCandles candles = new TradeCandles(database, limits, calendar);
+        RecentAnswers<TradeCandleRequest, List<TradeCandle>> answers = new RecentAnswers<>(node.clock());
+        consumer = node.vertx().eventBus().consumer(TradeCandleRequest.ADDRESS, message -> {
+            TradeCandleRequest request = TradeCandleRequest.of(message.body());
+            if (request.to() > recordedUntil.getAsLong()) {
+                message.fail(FAILED, "the history does not have the trades of that time yet");
+                return;
+            }
+            answers.get(request, () -> node.vertx().executeBlocking(() -> candles.find(request), false))
+                    .map(found ->
+                            new JsonArray(found.stream().map(TradeCandle::json).toList()))
+                    .onComplete(message::reply, failure -> message.fail(FAILED, String.valueOf(failure.getMessage())));
+        });
+    }
+
+    Future<Void> close() {
+        return consumer.unregister();
+    }
+}
