@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the rows of a table, one value after the other. The values are collected in batches, and a second thread
@@ -63,9 +64,11 @@ public final class TableWriter implements AutoCloseable {
         return add(CsvEncoder.NUMBER, "", units, decimals);
     }
 
-    /** Appends a number that may need more than 64 bits. */
-    public TableWriter decimal(BigDecimal value) {
-        return add(CsvEncoder.TEXT, value.toPlainString(), 0, Math.max(0, value.scale()));
+    /** Appends a number that may need more than 64 bits, or an empty value for null. */
+    public TableWriter decimal(@Nullable BigDecimal value) {
+        return value == null
+                ? integer(ABSENT)
+                : add(CsvEncoder.TEXT, value.toPlainString(), 0, Math.max(0, value.scale()));
     }
 
     /**
@@ -137,7 +140,7 @@ public final class TableWriter implements AutoCloseable {
         if (format == TableFormat.PARQUET) {
             typed.writeParquet(file);
         } else {
-            typed.writeArrow(file);
+            typed.writeArrow(file, rows);
         }
     }
 }

@@ -39,13 +39,17 @@ record TypedRows(Path csv, List<Column> columns, List<Integer> decimals) {
         }
     }
 
-    void writeArrow(Path file) throws SQLException, IOException {
+    void writeArrow(Path file, long rows) throws SQLException, IOException {
         try (Connection connection = DuckDb.open(MEGABYTES, THREADS);
                 PreparedStatement query = connection.prepareStatement("FROM " + source());
                 DuckDBChunkedResult result =
                         query.unwrap(DuckDBPreparedStatement.class).query();
                 ArrowFile arrow = new ArrowFile(file, columns, decimals)) {
-            while (result.nextChunk()) {
+            for (long written = 0; written < rows; written += result.chunk().rowCount()) {
+                // The driver ends a query that fails without an exception.
+                if (!result.nextChunk()) {
+                    throw new SQLException("a value after row " + written + " does not fit its column");
+                }
                 arrow.append(result.chunk());
             }
         }
