@@ -8,6 +8,7 @@ import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
 import ai.onnxruntime.TensorInfo;
 import dev.bourse.shared.model.Model;
+import dev.bourse.shared.model.ModelRows;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -17,6 +18,8 @@ import java.util.Optional;
 
 /** A loaded ONNX model. */
 final class OnnxModel implements Model {
+    private static final double FULL_STRENGTH = 10_000;
+
     private final OrtEnvironment environment;
     private final OrtSession session;
     private final Map<String, String> properties;
@@ -96,10 +99,10 @@ final class OnnxModel implements Model {
     }
 
     @Override
-    public void classify(float[] values, int[] found, float[] foundScores) {
+    public void classify(ModelRows rows, int[] found, long[] strengths) {
         Map<String, OnnxTensor> given = new HashMap<>();
         try {
-            addTensors(values, found.length, given);
+            addTensors(rows, given);
             try (OrtSession.Result result = session.run(given)) {
                 float[] all = scores.isPresent() ? floats(result, scores.get()) : new float[0];
                 if (labels.isPresent()) {
@@ -107,7 +110,7 @@ final class OnnxModel implements Model {
                 } else {
                     readHighest(all, found);
                 }
-                readScores(all, found, foundScores);
+                readScores(all, found, strengths);
             }
         } catch (OrtException failed) {
             throw new IllegalStateException("the model failed: " + failed.getMessage(), failed);
@@ -117,23 +120,18 @@ final class OnnxModel implements Model {
     }
 
     /** One tensor with all columns, or one for each column. */
-    private void addTensors(float[] values, int rows, Map<String, OnnxTensor> given) throws OrtException {
-        int columns = inputs.size();
-        if (tensors.size() == 1) {
-            given.put(tensors.getFirst(), tensor(values, rows, columns));
-            return;
-        }
-        for (int column = 0; column < columns; column++) {
-            float[] own = new float[rows];
-            for (int row = 0; row < rows; row++) {
-                own[row] = values[row * columns + column];
+    private void addTensors(ModelRows rows, Map<String, OnnxTensor> given) throws OrtException {
+        int columns = inputs.size() / tensors.size();
+        for (int tensor = 0; tensor < tensors.size(); tensor++) {
+            FloatBuffer values = FloatBuffer.allocate(rows.size() * columns);
+            for (int row = 0; row < rows.size(); row++) {
+                for (int column = 0; column < columns; column++) {
+                    values.put(rows.asFloat(row, tensor + column));
+                }
             }
-            given.put(tensors.get(column), tensor(own, rows, 1));
+            long[] shape = {rows.size(), columns};
+            given.put(tensors.get(tensor), OnnxTensor.createTensor(environment, values.flip(), shape));
         }
-    }
-
-    private OnnxTensor tensor(float[] values, int rows, int columns) throws OrtException {
-        return OnnxTensor.createTensor(environment, FloatBuffer.wrap(values), new long[] {rows, columns});
     }
 
     private static float[] floats(OrtSession.Result result, String output) {
@@ -173,13 +171,13 @@ final class OnnxModel implements Model {
     }
 
     /** The output has a score for each class, or one score for each row. */
-    private void readScores(float[] all, int[] found, float[] foundScores) {
+    private void readScores(float[] all, int[] found, long[] strengths) {
         int columns = found.length == 0 ? 0 : all.length / found.length;
         for (int row = 0; row < found.length; row++) {
             if (columns == classes.size()) {
-                foundScores[row] = all[row * columns + found[row]];
+                strengths[row] = Math.round(FULL_STRENGTH * all[row * columns + found[row]]);
             } else {
-                foundScores[row] = columns == 1 ? all[row] : 0;
+                strengths[row] = columns == 1 ? Math.round(FULL_STRENGTH * all[row]) : 0;
             }
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.shared.model.Model;
 import dev.bourse.shared.model.ModelFormat;
+import dev.bourse.shared.model.TextRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,12 +32,8 @@ class OnnxFormatTest {
             assertThat(model.inputs()).containsExactly("last", "average_1m");
             assertThat(model.classes()).containsExactly("UP", "DOWN");
 
-            int[] classes = new int[3];
-            float[] scores = new float[3];
-            model.classify(new float[] {10, 8, 8, 10.5f, 7, 7}, classes, scores);
-
-            assertThat(classes).containsExactly(0, 1, 0);
-            assertThat(scores).containsExactly(2, 2.5f, 0);
+            assertThat(TextRows.of("A 10 8", "A 8 10.5", "A 7 7").classifiedBy(model))
+                    .containsExactly("UP 20000", "DOWN 25000", "UP 0");
         }
     }
 

@@ -55,6 +55,7 @@ final class Packages {
             "state",
             "classification",
             "classification.log",
+            "classification.python",
             "classification.registry",
             "classification.serving",
             "onnx",

@@ -6,11 +6,13 @@ import java.util.regex.Pattern;
 
 /**
  * The settings that the configuration in Redis must not have: addresses of the cluster, what names a single process,
- * and secrets.
+ * what lets it run code, and secrets.
  */
 public final class LocalSettings {
     private static final Set<String> KEYS = Set.of(
             "config",
+            "classification.python",
+            "classification.python-engines",
             "cluster.config",
             "cluster.host",
             "cluster.join",

@@ -3,8 +3,11 @@ package dev.bourse.shared.model;
 import java.util.List;
 import java.util.Map;
 
-/** A trained model that puts rows of numbers into classes. Safe for all threads. */
+/** A trained model or a program that puts rows of numbers into classes. Safe for all threads. */
 public interface Model extends AutoCloseable {
+    /** The class of a row without a result. Its instrument stays in its class. */
+    int NO_CLASS = -1;
+
     /** The names of the inputs, in the order of the columns of a row. */
     List<String> inputs();
 
@@ -17,12 +20,11 @@ public interface Model extends AutoCloseable {
     /**
      * Classifies rows. The results have one element for each row.
      *
-     * @param values the inputs, row after row. A missing value is {@link Float#NaN}
-     * @param classes receives the class of each row, as an index into {@link #classes}
-     * @param scores receives the score of that class, usually its probability
+     * @param classes receives the class of each row, as an index into {@link #classes}, or {@link #NO_CLASS}
+     * @param strengths receives the strength of each result in 1/10,000, such as its probability
      * @throws IllegalStateException if the model fails
      */
-    void classify(float[] values, int[] classes, float[] scores);
+    void classify(ModelRows rows, int[] classes, long[] strengths);
 
     /** Frees the memory of the model. */
     @Override

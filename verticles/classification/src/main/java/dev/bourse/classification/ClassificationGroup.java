@@ -14,6 +14,7 @@ import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.instrument.InstrumentChange;
 import dev.bourse.shared.launch.Group;
 import dev.bourse.shared.redis.RedisLink;
+import dev.bourse.shared.telemetry.Counter;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Map;
@@ -83,8 +84,16 @@ public final class ClassificationGroup implements Group {
                     node.vertx(),
                     RedisLink.open(node.vertx(), address, REDIS_TIMEOUT, opened -> Future.succeededFuture()));
             PayloadFolder folder = new PayloadFolder(node.vertx(), registryOptions.folder());
-            PayloadLoader payloads =
-                    new PayloadLoader(loader.get(), () -> node.instruments().universe(), registryOptions.calendar());
+            Counter restarts = node.telemetry()
+                    .counter(
+                            "classification.python.restarts",
+                            "Python processes that were replaced because they ended or hung");
+            PayloadLoader payloads = new PayloadLoader(
+                    loader.get(),
+                    () -> node.instruments().universe(),
+                    registryOptions.calendar(),
+                    registryOptions.python(),
+                    restarts::increment);
             EngineCalls.onServed(node.vertx(), owned::served);
             new EngineRollout(
                             node,

@@ -1,5 +1,6 @@
 package dev.bourse.classification;
 
+import dev.bourse.classification.python.PythonOptions;
 import dev.bourse.shared.calendar.TradingCalendar;
 import dev.bourse.shared.config.CalendarOptions;
 import dev.bourse.shared.config.Settings;
@@ -15,13 +16,16 @@ import java.util.Optional;
  * @param folder the payloads on this machine
  * @param shadow how long a new version runs beside the earlier one before it replaces it
  * @param calendar the trading hours, for engines that need the phase of the day
+ * @param python the options of engines in Python
  */
-record RegistryOptions(Optional<RedisAddress> redis, Path folder, Duration shadow, TradingCalendar calendar) {
+record RegistryOptions(
+        Optional<RedisAddress> redis, Path folder, Duration shadow, TradingCalendar calendar, PythonOptions python) {
     static RegistryOptions from(Settings settings) {
         return new RegistryOptions(
                 RedisAddress.from(settings),
                 settings.path("classification.payload-folder", Path.of("data", "engines")),
                 settings.duration("classification.shadow-time", "10s", "0s", "1d"),
-                CalendarOptions.from(settings).calendar());
+                CalendarOptions.from(settings).calendar(),
+                PythonOptions.from(settings));
     }
 }

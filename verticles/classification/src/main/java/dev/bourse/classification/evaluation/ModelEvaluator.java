@@ -9,20 +9,18 @@ import dev.bourse.shared.message.StateBatch;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.StateLayout;
 import dev.bourse.shared.model.Model;
+import dev.bourse.shared.model.ModelRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Evaluates batches with a trained model. The names of its inputs are those of the states' columns. The strength of a
- * result is the model's score in 1/10,000.
- */
+/** Evaluates batches with a model. The names of its inputs are those of the states' columns. */
 public final class ModelEvaluator implements BatchEngine {
     /** A signal names this many inputs. */
     private static final int MOST_INPUTS = 16;
-
-    private static final int STRENGTH = 10_000;
 
     private final String id;
     private final Model model;
@@ -91,18 +89,15 @@ public final class ModelEvaluator implements BatchEngine {
             return List.of();
         }
         Rows read = new Rows(request, bind(states.layout()), instruments.get(), new MarketPhase(calendar));
-        float[] values = new float[rows * inputs.size()];
-        for (int row = 0; row < rows; row++) {
-            read.read(row, values);
-        }
         int[] classes = new int[rows];
-        float[] scores = new float[rows];
-        model.classify(values, classes, scores);
+        long[] strengths = new long[rows];
+        model.classify(read, classes, strengths);
         ChangedClasses changes = new ChangedClasses();
         List<Signal> signals = new ArrayList<>();
         for (int row = 0; row < rows; row++) {
-            if (changes.isChange(states.instrument(request.market() + row), classes[row])) {
-                signals.add(read.signal(row, classes().get(classes[row]), Math.round((double) scores[row] * STRENGTH)));
+            if (classes[row] != Model.NO_CLASS
+                    && changes.isChange(states.instrument(request.market() + row), classes[row])) {
+                signals.add(read.signal(row, classes().get(classes[row]), strengths[row]));
             }
         }
         return signals;
@@ -114,7 +109,7 @@ public final class ModelEvaluator implements BatchEngine {
     }
 
     /** Reads the inputs of each row. */
-    private final class Rows {
+    private final class Rows implements ModelRows {
         private final StateBatch states;
         private final int first;
         private final List<ModelInput.Bound> bound;
@@ -123,6 +118,8 @@ public final class ModelEvaluator implements BatchEngine {
         private final StateView[] others;
         private final StateView view = new StateView();
         private final long[] buffer;
+        private int shownRow;
+        private @Nullable Instrument shown;
 
         Rows(EvaluationRequest request, List<ModelInput.Bound> bound, Universe universe, MarketPhase phase) {
             this.states = request.batch();
@@ -134,15 +131,26 @@ public final class ModelEvaluator implements BatchEngine {
             this.buffer = new long[states.layout().stride()];
         }
 
-        void read(int row, float[] values) {
-            Instrument instrument = show(row);
-            for (int column = 0; column < bound.size(); column++) {
-                ModelInput.Bound input = bound.get(column);
-                long value = value(input);
-                values[row * bound.size() + column] = ModelInput.isAbsent(value)
-                        ? Float.NaN
-                        : (float) (value / Math.pow(10, input.decimals(instrument, market, universe)));
-            }
+        @Override
+        public int size() {
+            return states.size() - first;
+        }
+
+        @Override
+        public String symbol(int row) {
+            return show(row).symbol();
+        }
+
+        @Override
+        public long value(int row, int input) {
+            show(row);
+            ModelInput.Bound column = bound.get(input);
+            return column.column() < 0 ? phase.at(view.value(StateField.TIME)).ordinal() : column.value(view, others);
+        }
+
+        @Override
+        public int decimals(int row, int input) {
+            return bound.get(input).decimals(show(row), market, universe);
         }
 
         Signal signal(int row, String signalClass, long strength) {
@@ -154,20 +162,19 @@ public final class ModelEvaluator implements BatchEngine {
                     signalClass,
                     strength,
                     new Signal.Cause(view.value(StateField.SEQUENCE), view.value(StateField.TIME)),
-                    bound.stream()
-                            .limit(MOST_INPUTS)
-                            .map(input -> new Signal.Input(
-                                    input.name(), value(input), input.decimals(instrument, market, universe)))
+                    IntStream.range(0, Math.min(MOST_INPUTS, bound.size()))
+                            .mapToObj(input ->
+                                    new Signal.Input(bound.get(input).name(), value(row, input), decimals(row, input)))
                             .toList());
         }
 
         private Instrument show(int row) {
-            view.show(states, first + row, buffer);
-            return RuleEvaluator.instrument(universe, states.instrument(first + row));
-        }
-
-        private long value(ModelInput.Bound input) {
-            return input.column() < 0 ? phase.at(view.value(StateField.TIME)).ordinal() : input.value(view, others);
+            if (shown == null || row != shownRow) {
+                view.show(states, first + row, buffer);
+                shown = RuleEvaluator.instrument(universe, states.instrument(first + row));
+                shownRow = row;
+            }
+            return shown;
         }
     }
 }

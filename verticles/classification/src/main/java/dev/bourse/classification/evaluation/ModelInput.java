@@ -4,7 +4,6 @@ import dev.bourse.classification.engine.StateView;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.Universe;
 import dev.bourse.shared.message.StateColumns;
-import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.StateLayout;
 import java.util.List;
 import java.util.Optional;
@@ -82,9 +81,5 @@ record ModelInput(String name, Optional<String> symbol, String column) {
                 IntStream.range(0, columns.size())
                         .mapToObj(each -> columns.get(each).name())
                         .toList());
-    }
-
-    static boolean isAbsent(long value) {
-        return value == StateField.ABSENT;
     }
 }

@@ -3,6 +3,7 @@ package dev.bourse.classification.registry;
 import dev.bourse.classification.evaluation.BatchEngine;
 import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.classification.payload.EngineLoader;
+import dev.bourse.classification.python.PythonOptions;
 import dev.bourse.shared.calendar.TradingCalendar;
 import dev.bourse.shared.config.CommandFaults;
 import dev.bourse.shared.config.SettingSources;
@@ -33,7 +34,7 @@ import java.util.regex.Pattern;
 /** {@code ./bourse engine}: stores engines in the registry, lists and removes them. */
 public final class EngineCommand {
     private static final List<String> USAGE = List.of(
-            "usage: ./bourse engine put ID FILE     stores a payload as the new version of an engine",
+            "usage: ./bourse engine put ID FILE     stores a program (.py), a model or parameters as the new version",
             "       ./bourse engine list            shows the engines and where they run",
             "       ./bourse engine info ID         shows the versions of an engine",
             "       ./bourse engine remove ID       removes an engine",
@@ -46,10 +47,12 @@ public final class EngineCommand {
     private final EngineRegistry registry;
     private final Vertx vertx;
     private final PrintStream out;
+    private final PythonOptions python;
 
-    private EngineCommand(Vertx vertx, EngineRegistry registry, PrintStream out) {
+    private EngineCommand(Vertx vertx, EngineRegistry registry, PythonOptions python, PrintStream out) {
         this.vertx = vertx;
         this.registry = registry;
+        this.python = python;
         this.out = out;
     }
 
@@ -59,7 +62,7 @@ public final class EngineCommand {
     }
 
     /** Runs a command and returns its exit code. Blocks. */
-    static int run(List<String> arguments, Map<String, String> environment, PrintStream out, PrintStream err) {
+    public static int run(List<String> arguments, Map<String, String> environment, PrintStream out, PrintStream err) {
         List<String> words =
                 arguments.stream().takeWhile(word -> !word.startsWith("-")).toList();
         if (!isComplete(words)) {
@@ -69,6 +72,7 @@ public final class EngineCommand {
         }
         Settings settings =
                 Settings.of(SettingSources.read(arguments.subList(words.size(), arguments.size()), environment));
+        PythonOptions python = PythonOptions.from(settings).forOwnFile();
         Optional<RedisAddress> address = RedisAddress.fromCommand(settings);
         if (address.isEmpty() && CommandFaults.of(settings).isEmpty()) {
             settings.fault(
@@ -84,7 +88,7 @@ public final class EngineCommand {
         RedisLink redis = RedisLink.open(vertx, address.orElseThrow(), TIMEOUT, opened -> Future.succeededFuture());
         try {
             join(redis.connected(TIMEOUT));
-            return new EngineCommand(vertx, new EngineRegistry(vertx, redis), out).run(words);
+            return new EngineCommand(vertx, new EngineRegistry(vertx, redis), python, out).run(words);
         } catch (IllegalArgumentException | IOException invalid) {
             err.println("bourse: " + invalid.getMessage());
             return 1;
@@ -139,9 +143,13 @@ public final class EngineCommand {
     }
 
     /** Loads the engine once, so that a payload that cannot be used is not stored. */
-    private static EngineVersion read(String id, Path file) throws IOException {
+    private EngineVersion read(String id, Path file) throws IOException {
+        EngineLoader factories = EngineLoader.fromClassPath();
+        if (factories.knows(id) && PayloadLoader.isPython(file)) {
+            throw new IllegalArgumentException("the id '" + id + "' belongs to a Java engine; choose another one");
+        }
         PayloadLoader loader = new PayloadLoader(
-                EngineLoader.fromClassPath(), () -> Universe.EMPTY, TradingCalendar.of(TradingCalendar.CONTINUOUS));
+                factories, () -> Universe.EMPTY, TradingCalendar.of(TradingCalendar.CONTINUOUS), python, () -> {});
         try (BatchEngine engine = loader.load(id, file)) {
             return new EngineVersion(
                     id,

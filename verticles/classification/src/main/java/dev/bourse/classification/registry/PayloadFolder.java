@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * threads.
  */
 public final class PayloadFolder {
-    private static final String SUFFIX = ".payload";
+    static final String SUFFIX = ".payload";
     private static final String LIST = "engines.json";
     private static final int BUFFER_BYTES = 1 << 20;
 

@@ -4,12 +4,18 @@ import dev.bourse.classification.evaluation.BatchEngine;
 import dev.bourse.classification.evaluation.ModelEvaluator;
 import dev.bourse.classification.evaluation.RuleEvaluator;
 import dev.bourse.classification.payload.EngineLoader;
+import dev.bourse.classification.python.PythonModel;
+import dev.bourse.classification.python.PythonOptions;
 import dev.bourse.shared.calendar.TradingCalendar;
 import dev.bourse.shared.instrument.Universe;
+import dev.bourse.shared.model.Model;
 import dev.bourse.shared.model.ModelFormat;
+import dev.bourse.shared.time.Clock;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.foreign.Arena;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,31 +24,63 @@ import java.util.function.Supplier;
 
 /**
  * Creates engines from payload files. An engine whose id has a factory gets the file as its payload. Any other file
- * must be a trained model. Blocks while it loads. Safe for all threads.
+ * must be a Python program or a trained model. Blocks while it loads. Safe for all threads.
  */
 public final class PayloadLoader {
+    private static final String PYTHON = ".py";
+
     private final EngineLoader factories;
     private final Supplier<Universe> instruments;
     private final TradingCalendar calendar;
+    private final PythonOptions python;
+    private final Runnable restarted;
 
     /**
      * @param factories the engines that are Java classes
      * @param instruments returns the current instruments
+     * @param restarted called each time that the process of a program is replaced
      */
-    public PayloadLoader(EngineLoader factories, Supplier<Universe> instruments, TradingCalendar calendar) {
+    public PayloadLoader(
+            EngineLoader factories,
+            Supplier<Universe> instruments,
+            TradingCalendar calendar,
+            PythonOptions python,
+            Runnable restarted) {
         this.factories = factories;
         this.instruments = instruments;
         this.calendar = calendar;
+        this.python = python;
+        this.restarted = restarted;
     }
 
     /** @throws IllegalArgumentException if the file is no payload of this engine, with the reason */
     public BatchEngine load(String engine, Path file) {
         try {
+            if (isProgram(engine, file)) {
+                Model program = PythonModel.open(engine, file, python, Clock.SYSTEM, restarted);
+                return new ModelEvaluator(engine, program, instruments, calendar);
+            }
             return factories.knows(engine) ? rules(engine, file) : model(engine, file);
         } catch (IOException unreadable) {
             throw new IllegalArgumentException(file + " cannot be read: " + unreadable, unreadable);
         } catch (IllegalArgumentException faulty) {
             throw new IllegalArgumentException("engine '" + engine + "': " + faulty.getMessage(), faulty);
+        }
+    }
+
+    /** Whether the name is that of a program. A user's file with any other name is never run. */
+    static boolean isPython(Path file) {
+        return file.toString().endsWith(PYTHON);
+    }
+
+    /** A payload of the registry has lost its name. Programs are text, and models begin with a control character. */
+    private boolean isProgram(String engine, Path file) throws IOException {
+        if (!file.toString().endsWith(PayloadFolder.SUFFIX) || factories.knows(engine)) {
+            return isPython(file);
+        }
+        try (InputStream payload = Files.newInputStream(file)) {
+            int first = payload.read();
+            return first >= ' ' || Character.isWhitespace(first);
         }
     }
 
@@ -66,7 +104,8 @@ public final class PayloadLoader {
                 faults.add(format.name() + ": " + unsuitable.getMessage());
             }
         }
-        throw new IllegalArgumentException("there is no Java class for it, and the file is no model that can be used. "
-                + String.join(". ", faults));
+        throw new IllegalArgumentException(
+                "there is no Java class for it, and the file is neither a program (.py) nor a model. "
+                        + String.join(". ", faults));
     }
 }

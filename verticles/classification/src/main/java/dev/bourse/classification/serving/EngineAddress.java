@@ -14,7 +14,9 @@ final class EngineAddress {
     /** Announces that a process runs the engines of a slot now. */
     static final String SERVED = "engines.served";
 
-    /** The engine is being loaded, or an instrument is not known yet. The request may be repeated soon. */
+    /**
+     * The engine is being loaded or is overloaded, or an instrument is not known yet. The request may be repeated soon.
+     */
     static final int NOT_READY = 503;
 
     /** The engine cannot be loaded or has failed. */

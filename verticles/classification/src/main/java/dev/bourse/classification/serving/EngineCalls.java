@@ -28,7 +28,7 @@ public final class EngineCalls {
     private static final Logger LOG = LoggerFactory.getLogger(EngineCalls.class);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
-    private static final long TIMEOUT_MILLIS = 10_000;
+    static final long TIMEOUT_MILLIS = 10_000;
 
     private final Vertx vertx;
     private final Partitions partitions;

@@ -9,15 +9,18 @@ import dev.bourse.classification.registry.PayloadFolder;
 import dev.bourse.classification.registry.PayloadLoader;
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.cluster.PartitionOwner;
+import dev.bourse.shared.message.Signal;
 import dev.bourse.shared.message.SignalBatch;
 import dev.bourse.shared.message.StateBatch;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +33,12 @@ public final class EngineServer implements PartitionOwner {
     private static final long UNUSED_NANOS = TimeUnit.MINUTES.toNanos(10);
     /** A payload that was refused is read again after this time, because it may have been repaired. */
     private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /**
+     * A request that has waited longer is rejected. Otherwise, an overloaded engine would only work for callers whose
+     * time is up.
+     */
+    private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(EngineCalls.TIMEOUT_MILLIS / 2);
 
     private final Node node;
     private final WorkerExecutor workers;
@@ -127,23 +136,34 @@ public final class EngineServer implements PartitionOwner {
     private void requested(Message<StateBatch> message) {
         EngineVersion version = EngineAddress.version(message.headers());
         Served served = engines.computeIfAbsent(version, this::load);
-        served.usedNanos = node.clock().nanos();
+        long arrived = node.clock().nanos();
+        served.usedNanos = arrived;
         if (served.isLoading()) {
             message.fail(EngineAddress.NOT_READY, "loading, " + served.percent + " %");
             return;
         }
         EvaluationRequest request = new EvaluationRequest(message.body(), EngineAddress.market(message.headers()));
         served.engine
-                .compose(engine -> workers.executeBlocking(() -> engine.evaluate(request), false))
+                .compose(engine -> workers.executeBlocking(() -> evaluate(engine, request, arrived), false))
                 .onComplete(
                         results -> message.reply(new SignalBatch(request.batch().header(), results)), failure -> {
-                            boolean isEarly = failure instanceof UnknownInstrumentException;
-                            if (!isEarly) {
+                            boolean isTemporary = failure instanceof UnknownInstrumentException
+                                    || failure instanceof TimeoutException;
+                            if (!isTemporary) {
                                 served.failure = String.valueOf(failure.getMessage());
                             }
                             message.fail(
-                                    isEarly ? EngineAddress.NOT_READY : EngineAddress.FAILED, failure.getMessage());
+                                    isTemporary ? EngineAddress.NOT_READY : EngineAddress.FAILED, failure.getMessage());
                         });
+    }
+
+    private List<Signal> evaluate(BatchEngine engine, EvaluationRequest request, long arrivedNanos)
+            throws TimeoutException {
+        // A request without states only asks whether the engine is ready.
+        if (request.batch().size() > request.market() && node.clock().nanos() - arrivedNanos > MAX_WAIT_NANOS) {
+            throw new TimeoutException("the engines of " + node.name() + " are overloaded");
+        }
+        return engine.evaluate(request);
     }
 
     private Served load(EngineVersion version) {

@@ -17,6 +17,7 @@ import dev.bourse.shared.message.StateBatch;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.StateLayout;
 import dev.bourse.shared.model.Model;
+import dev.bourse.shared.model.ModelRows;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -46,14 +47,14 @@ class BatchEngineTest {
         }
 
         @Override
-        public void classify(float[] values, int[] classes, float[] scores) {
+        public void classify(ModelRows rows, int[] classes, long[] strengths) {
             for (int row = 0; row < classes.length; row++) {
                 float sum = 0;
                 for (int column = 0; column < inputs.size(); column++) {
-                    sum += values[row * inputs.size() + column];
+                    sum += rows.asFloat(row, column);
                 }
                 classes[row] = sum > 1_100 ? 0 : 1;
-                scores[row] = values[(row + 1) * inputs.size() - 1];
+                strengths[row] = 10_000 * rows.value(row, inputs.size() - 1);
             }
         }
 

@@ -1,5 +1,6 @@
 package dev.bourse.standalone.servers;
 
+import dev.bourse.classification.python.PythonOptions;
 import dev.bourse.servers.EmbeddedPostgres;
 import dev.bourse.servers.EmbeddedRedis;
 import dev.bourse.shared.cluster.Node;
@@ -29,6 +30,8 @@ public final class ServersGroup implements Group {
             EmbeddedRedis own = EmbeddedRedis.at(redisFolder(settings), FreePorts.tcp());
             own.start();
             provide(settings, "redis.url", own.url());
+            // Only this user has the password, so no other user can store a program.
+            settings.provide(PythonOptions.ALLOWED, "true");
         }
         if (settings.secret("database.url").isEmpty()) {
             EmbeddedPostgres own = EmbeddedPostgres.at(postgresFolder(settings), FreePorts.tcp());

@@ -1,0 +1,182 @@
+package dev.bourse.classification.python;
+
+import dev.bourse.shared.flow.Backoff;
+import dev.bourse.shared.message.StateField;
+import dev.bourse.shared.model.Model;
+import dev.bourse.shared.model.ModelRows;
+import dev.bourse.shared.time.Clock;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A Python program as a model. If its process ends or hangs, a new one gets the same request. A program keeps nothing
+ * between states, so the results are the same. Calls run one after the other.
+ */
+public final class PythonModel implements Model {
+    private static final Logger LOG = LoggerFactory.getLogger(PythonModel.class);
+    private static final int PROTOCOL = 1;
+    private static final int ROWS_OF_A_REQUEST = 256;
+    private static final long MAX_SOURCE_BYTES = 16 << 20;
+    /** Large libraries need many seconds for their import. */
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
+
+    private final String engine;
+    private final String source;
+    private final PythonOptions options;
+    private final Clock clock;
+    private final Runnable restarted;
+    private final JsonObject description;
+    private final List<String> inputs;
+    private final List<String> classes;
+    private final Backoff pauses = new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(30), new Random());
+    private volatile Optional<PythonProcess> process = Optional.empty();
+    private volatile boolean closed;
+    private long pausedUntilNanos = Long.MIN_VALUE;
+    private String failure = "";
+
+    private PythonModel(String engine, String source, PythonOptions options, Clock clock, Runnable restarted)
+            throws IOException {
+        this.engine = engine;
+        this.source = source;
+        this.options = options;
+        this.clock = clock;
+        this.restarted = restarted;
+        this.description = start();
+        this.inputs = texts(description.getJsonArray("inputs"));
+        this.classes = texts(description.getJsonArray("classes"));
+    }
+
+    /**
+     * Starts a program. Blocks until it is loaded.
+     *
+     * @param restarted called each time that its process is replaced
+     * @throws IllegalArgumentException if programs are not allowed, or if this one does not load
+     */
+    public static PythonModel open(String engine, Path file, PythonOptions options, Clock clock, Runnable restarted) {
+        if (!options.allowed()) {
+            throw new IllegalArgumentException(
+                    "it is a program, and this process runs none from Redis; start it with --" + PythonOptions.ALLOWED
+                            + "=true if you trust all users of Redis");
+        }
+        try {
+            if (Files.size(file) > MAX_SOURCE_BYTES) {
+                throw new IllegalArgumentException(
+                        "the program has " + Files.size(file) + " bytes; allowed are " + MAX_SOURCE_BYTES);
+            }
+            return new PythonModel(engine, Files.readString(file), options, clock, restarted);
+        } catch (IOException failed) {
+            throw new IllegalArgumentException(
+                    failed.getMessage() + " (classification.python is " + options.interpreter() + ")", failed);
+        }
+    }
+
+    private JsonObject start() throws IOException {
+        PythonProcess started = PythonProcess.start(options.interpreter(), START_TIMEOUT);
+        process = Optional.of(started);
+        JsonObject load = JsonObject.of("protocol", PROTOCOL, "engine", engine, "source", source);
+        JsonObject answer = started.call(load.encode(), START_TIMEOUT);
+        if (closed || answer.containsKey("error")) {
+            started.close();
+            throw new IOException(answer.getString("error", "the engine is closed"));
+        }
+        return answer;
+    }
+
+    private static List<String> texts(JsonArray array) {
+        return array.stream().map(String::valueOf).toList();
+    }
+
+    @Override
+    public List<String> inputs() {
+        return inputs;
+    }
+
+    @Override
+    public List<String> classes() {
+        return classes;
+    }
+
+    @Override
+    public Map<String, String> properties() {
+        return Map.of("version", description.getString("version"), "resting", description.getString("resting"));
+    }
+
+    @Override
+    public void classify(ModelRows rows, int[] found, long[] strengths) {
+        for (int first = 0; first < rows.size(); first += ROWS_OF_A_REQUEST) {
+            int end = Math.min(rows.size(), first + ROWS_OF_A_REQUEST);
+            JsonObject answer = call(request(rows, first, end));
+            if (answer.containsKey("error")) {
+                throw new IllegalStateException(answer.getString("error"));
+            }
+            JsonArray results = answer.getJsonArray("results");
+            for (int row = first; row < end; row++) {
+                JsonArray result = results.getJsonArray(row - first);
+                found[row] = result.getInteger(0);
+                strengths[row] = result.getLong(1);
+            }
+        }
+    }
+
+    /** Symbols have no characters that JSON escapes. */
+    private String request(ModelRows rows, int first, int end) {
+        StringBuilder json = new StringBuilder("{\"states\":[");
+        for (int row = first; row < end; row++) {
+            json.append(row == first ? "[\"" : ",[\"").append(rows.symbol(row)).append('"');
+            for (int input = 0; input < inputs.size(); input++) {
+                long value = rows.value(row, input);
+                if (value == StateField.ABSENT) {
+                    json.append(",null");
+                } else {
+                    json.append(',').append(value).append('e').append(-rows.decimals(row, input));
+                }
+            }
+            json.append(']');
+        }
+        return json.append("]}").toString();
+    }
+
+    /** After two failures in a row, calls fail at once for some time. So they leave the workers to other engines. */
+    private synchronized JsonObject call(String request) {
+        if (clock.nanos() < pausedUntilNanos) {
+            throw new IllegalStateException(failure);
+        }
+        return attempt(request).or(() -> attempt(request)).orElseThrow(() -> {
+            pausedUntilNanos = clock.nanos() + pauses.nextNanos();
+            return new IllegalStateException(failure);
+        });
+    }
+
+    private Optional<JsonObject> attempt(String request) {
+        try {
+            if (process.isEmpty()) {
+                LOG.warn("classification: restarting engine {}: {}", engine, failure);
+                restarted.run();
+                start();
+            }
+            JsonObject answer = process.orElseThrow().call(request, options.timeout());
+            pauses.reset();
+            return Optional.of(answer);
+        } catch (IOException failed) {
+            process = Optional.empty();
+            failure = String.valueOf(failed.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        process.ifPresent(PythonProcess::close);
+    }
+}

@@ -1,0 +1,126 @@
+package dev.bourse.classification.python;
+
+import io.vertx.core.json.JsonObject;
+import java.io.BufferedReader;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A process that runs {@code host.py} and answers each line with a line. It ends when its standard input closes, so it
+ * does not outlive this process. Calls block and come from one thread at a time. Any thread may close it.
+ */
+final class PythonProcess implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PythonProcess.class);
+    private static final String HOST = "host.py";
+    /** The variables that a program gets. Others may hold the secrets of this process. */
+    private static final Pattern INHERITED =
+            Pattern.compile("PATH|HOME|TMPDIR|LANG|LC_.*|LD_LIBRARY_PATH|VIRTUAL_ENV|CONDA_PREFIX|PYENV_.*|PYTHON.*");
+
+    private final Process process;
+    private final SocketChannel socket;
+    private final BufferedReader answers;
+
+    @FunctionalInterface
+    private interface Blocking<T> {
+        T run() throws IOException;
+    }
+
+    private PythonProcess(Process process, SocketChannel socket) {
+        this.process = process;
+        this.socket = socket;
+        this.answers = new BufferedReader(Channels.newReader(socket, StandardCharsets.UTF_8));
+    }
+
+    /** Starts a process and waits for its connection. The socket is in a folder that only this user can enter. */
+    static PythonProcess start(String interpreter, Duration limit) throws IOException {
+        Path folder = Files.createTempDirectory("bourse-engine");
+        Path host = folder.resolve(HOST);
+        Path address = folder.resolve("socket");
+        try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+                InputStream source = Objects.requireNonNull(PythonProcess.class.getResourceAsStream(HOST))) {
+            Files.copy(source, host);
+            server.bind(UnixDomainSocketAddress.of(address));
+            ProcessBuilder command = new ProcessBuilder(interpreter, host.toString(), address.toString())
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.INHERIT);
+            command.environment().keySet().removeIf(INHERITED.asMatchPredicate().negate());
+            // Otherwise, the order of sets differs from process to process.
+            command.environment().put("PYTHONHASHSEED", "0");
+            Process process = command.start();
+            closeAtExit(process, server);
+            SocketChannel socket = within(limit, process, server::accept);
+            closeAtExit(process, socket);
+            return new PythonProcess(process, socket);
+        } finally {
+            Files.deleteIfExists(address);
+            Files.deleteIfExists(host);
+            Files.delete(folder);
+        }
+    }
+
+    /** @throws IOException if the process has ended, or was killed because it did not answer in time */
+    JsonObject call(String request, Duration limit) throws IOException {
+        return new JsonObject(within(limit, process, () -> {
+            Channels.newOutputStream(socket).write((request + '\n').getBytes(StandardCharsets.UTF_8));
+            String answer = answers.readLine();
+            // A process that is killed while it writes leaves a part of a line.
+            if (answer == null || !answer.endsWith("}")) {
+                throw new EOFException();
+            }
+            return answer;
+        }));
+    }
+
+    private static <T> T within(Duration limit, Process process, Blocking<T> step) throws IOException {
+        CompletableFuture<Boolean> late =
+                new CompletableFuture<Boolean>().completeOnTimeout(true, limit.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = late.thenAccept(isLate -> {
+            if (isLate) {
+                process.destroyForcibly();
+            }
+        });
+        try {
+            return step.run();
+        } catch (IOException broken) {
+            process.destroyForcibly();
+            String reason = late.isDone() ? "did not answer within " + limit.toMillis() + " ms" : "has ended";
+            throw new IOException("the Python process " + reason, broken);
+        } finally {
+            late.complete(false);
+        }
+    }
+
+    /** Wakes the thread that waits for the process. */
+    private static void closeAtExit(Process process, Closeable channel) {
+        var _ = process.onExit().thenRun(() -> {
+            try {
+                channel.close();
+            } catch (IOException failed) {
+                LOG.debug("cannot close the socket of process {}", process.pid(), failed);
+            }
+        });
+    }
+
+    /** Kills the process without waiting for its end. */
+    @Override
+    public void close() {
+        process.destroyForcibly();
+    }
+}
