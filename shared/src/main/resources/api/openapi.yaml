@@ -1501,10 +1501,19 @@ paths:
       security: []
       parameters:
         - $ref: '#/components/parameters/SymbolInPath'
+        - name: period
+          in: query
+          description: >-
+            Size of a candle, 1m by default. Any number of minutes, hours, days, weeks or months works, such as 15m, 4h or 3mo.
+            Seconds (10s), ticks (500t), volume (2.5v) and value (1000000val) need the setting state.bars.
+          schema: {type: string, minLength: 2, maxLength: 40}
+        - name: indicators
+          in: query
+          description: Up to 8 indicators with commas between them, such as rsi:14,macd,bollinger:20:2
+          schema: {type: string, minLength: 3, maxLength: 400}
         - name: resolution
           in: query
-          required: true
-          description: Length of a candle in seconds. 604800 is a week from Monday, 2592000 is a calendar month
+          description: Without period, the length of a candle in seconds, as in the market data
           schema: {type: integer, enum: [60, 300, 3600, 86400, 604800, 2592000]}
         - name: limit
           in: query
@@ -1517,14 +1526,14 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [symbol, resolution, candles]
+                required: [symbol, period, candles]
                 additionalProperties: false
                 properties:
                   symbol: {type: string}
-                  resolution: {type: integer, description: Length of a candle in seconds}
+                  period: {type: string}
                   candles:
                     type: array
-                    items: {$ref: '#/components/schemas/Candle'}
+                    items: {$ref: '#/components/schemas/AnalysisCandle'}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
@@ -3060,8 +3069,30 @@ components:
         turnover: {$ref: '#/components/schemas/Decimal', description: Traded value in the quote asset}
         vwap: {$ref: '#/components/schemas/Decimal', description: 'Average price, weighted by volume'}
         trades: {type: integer, minimum: 0, description: Number of trades}
+    AnalysisDecimal: {type: string, pattern: '^-?[0-9]+(\.[0-9]+)?$', description: An exact number of either sign and any length}
+    AnalysisCandle:
+      description: The prices are missing if the conditions of all trades exclude them
+      type: object
+      additionalProperties: false
+      required: [start, end, volume, buyVolume, sellVolume, turnover, trades]
+      properties:
+        start: {type: integer, description: Microseconds since 1970 UTC}
+        end: {type: integer, description: 'End of the interval. For candles by ticks, volume or value, the time of the last trade'}
+        open: {$ref: '#/components/schemas/AnalysisDecimal'}
+        high: {$ref: '#/components/schemas/AnalysisDecimal'}
+        low: {$ref: '#/components/schemas/AnalysisDecimal'}
+        close: {$ref: '#/components/schemas/AnalysisDecimal'}
+        volume: {$ref: '#/components/schemas/AnalysisDecimal', description: Traded quantity}
+        buyVolume: {$ref: '#/components/schemas/AnalysisDecimal', description: Quantity of trades whose aggressor was the buyer}
+        sellVolume: {$ref: '#/components/schemas/AnalysisDecimal', description: Quantity of trades whose aggressor was the seller}
+        turnover: {$ref: '#/components/schemas/AnalysisDecimal', description: Sum of price times quantity}
+        vwap: {$ref: '#/components/schemas/AnalysisDecimal', description: Turnover divided by volume. Missing without volume}
+        trades: {type: integer, minimum: 0, description: Number of trades}
+        indicators:
+          description: Values by column, such as rsi_14, of the requested indicators and those of the setting state.indicators
+          type: object
+          additionalProperties: {$ref: '#/components/schemas/AnalysisDecimal'}
     Candle:
-      description: The analysis has no turnover
       type: object
       additionalProperties: false
       required: [start, open, high, low, close, volume, trades]

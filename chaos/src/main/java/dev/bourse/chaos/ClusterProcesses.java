@@ -1,6 +1,5 @@
 package dev.bourse.chaos;
 
-import dev.bourse.shared.calendar.Period;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -89,8 +88,7 @@ final class ClusterProcesses implements AutoCloseable {
 
     /** The bars of a symbol from the REST API, oldest first, as rows of {@code bars.csv} without symbol and period. */
     List<String> bars(String symbol, String period) {
-        return rest("/v1/analysis/candles/" + symbol + "?limit=5000&resolution="
-                        + Period.ofWord(period).orElseThrow().seconds())
+        return rest("/v1/analysis/candles/" + symbol + "?limit=5000&period=" + period)
                 .map(answer -> answer.getJsonArray("candles", new JsonArray()).stream()
                         .map(JsonObject.class::cast)
                         .map(ClusterProcesses::row)

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 
 /** The lengths of candles. Days, weeks and months are those of a trading calendar. */
@@ -23,9 +22,6 @@ public enum Period {
     WEEK("1w", 604_800),
     /** 1 month of the calendar. Its resolution is 30 days. */
     MONTH("1mo", 2_592_000);
-
-    /** The periods of the candles in the analysis. */
-    public static final List<Period> OF_ANALYSIS = List.of(MINUTE, FIVE_MINUTES, HOUR, DAY, WEEK, MONTH);
 
     private static final long MICROS = 1_000_000;
 

@@ -1,5 +1,6 @@
 package dev.bourse.shared.message;
 
+import dev.bourse.shared.indicator.BarIndicator;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -117,9 +118,18 @@ public final class BatchCodec {
         int size = batch.size();
         List<Integer> lookbacks = batch.layout().lookbacks();
         long[] records = batch.records();
-        ByteBuffer out = start(STATES, batch, 1 + lookbacks.size() * 4 + size * 4 + records.length * 8);
+        List<byte[]> indicators = batch.layout().indicators().stream()
+                .map(indicator -> indicator.toString().getBytes(StandardCharsets.US_ASCII))
+                .toList();
+        int layoutBytes = 1
+                + lookbacks.size() * 4
+                + 2
+                + indicators.stream().mapToInt(text -> 1 + text.length).sum();
+        ByteBuffer out = start(STATES, batch, layoutBytes + size * 4 + records.length * 8);
         out.put((byte) lookbacks.size());
         lookbacks.forEach(out::putInt);
+        out.putShort((short) indicators.size());
+        indicators.forEach(text -> out.put((byte) text.length).put(text));
         for (int i = 0; i < size; i++) {
             out.putInt(batch.instrument(i));
         }
@@ -134,7 +144,13 @@ public final class BatchCodec {
         for (int i = 0; i < count; i++) {
             lookbacks.add(in.getInt());
         }
-        StateLayout layout = new StateLayout(lookbacks);
+        List<BarIndicator> indicators = new ArrayList<>();
+        for (int left = in.getShort(); left > 0; left--) {
+            byte[] text = new byte[Byte.toUnsignedInt(in.get())];
+            in.get(text);
+            indicators.add(BarIndicator.parse(new String(text, StandardCharsets.US_ASCII)));
+        }
+        StateLayout layout = new StateLayout(lookbacks, indicators);
         int[] instruments = new int[size];
         for (int i = 0; i < size; i++) {
             instruments[i] = in.getInt();

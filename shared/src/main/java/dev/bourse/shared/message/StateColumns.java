@@ -1,5 +1,7 @@
 package dev.bourse.shared.message;
 
+import dev.bourse.shared.indicator.BarIndicator;
+import dev.bourse.shared.indicator.IndicatorKind;
 import dev.bourse.shared.instrument.Instrument;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +29,8 @@ public final class StateColumns {
         PRICE,
         /** A size. */
         SIZE,
+        /** A percentage with {@link IndicatorKind#PERCENT_DECIMALS} decimals. */
+        PERCENT,
         /** A price with {@link StateField#FINE_DECIMALS} more decimals. */
         FINE;
 
@@ -39,6 +43,7 @@ public final class StateColumns {
         public int decimals(Instrument instrument) {
             return switch (this) {
                 case NUMBER, TIME -> 0;
+                case PERCENT -> IndicatorKind.PERCENT_DECIMALS;
                 case PRICE -> instrument.priceDecimals();
                 case SIZE -> instrument.sizeDecimals();
                 case FINE -> instrument.priceDecimals() + StateField.FINE_DECIMALS;
@@ -55,6 +60,11 @@ public final class StateColumns {
             for (LookbackField field : LookbackField.values()) {
                 columns.add(new Column(field.name().toLowerCase(Locale.ROOT) + '_' + lookback, unit(field)));
             }
+        }
+        for (BarIndicator each : layout.indicators()) {
+            each.columns()
+                    .forEach(name ->
+                            columns.add(new Column(name, unit(each.indicator().kind()))));
         }
     }
 
@@ -89,6 +99,14 @@ public final class StateColumns {
         return switch (field) {
             case MAXIMUM, MINIMUM -> Unit.PRICE;
             case MEAN, DEVIATION -> Unit.FINE;
+        };
+    }
+
+    private static Unit unit(IndicatorKind kind) {
+        return switch (kind.unit()) {
+            case PRICE, DISTANCE -> Unit.FINE;
+            case PERCENT -> Unit.PERCENT;
+            case VOLUME -> Unit.SIZE;
         };
     }
 }

@@ -100,7 +100,7 @@ public final class ClassificationGroup implements Group {
                             registry,
                             folder,
                             new EngineServer(node, owned.engines().workers(), registry, folder, payloads),
-                            options.lookbacks().layout(),
+                            options.layout(),
                             registryOptions.shadow(),
                             owned::offer)
                     .start();

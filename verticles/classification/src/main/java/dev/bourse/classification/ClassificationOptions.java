@@ -1,8 +1,9 @@
 package dev.bourse.classification;
 
 import dev.bourse.classification.payload.ConfiguredPayloads;
-import dev.bourse.shared.config.LookbackOptions;
+import dev.bourse.shared.config.LayoutOptions;
 import dev.bourse.shared.config.Settings;
+import dev.bourse.shared.message.StateLayout;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -15,7 +16,7 @@ import java.util.Optional;
  * The options of the classification group.
  *
  * @param engines ids of the engines, in the order in which they run
- * @param lookbacks the lookbacks of the states, see the state group
+ * @param layout the columns that the state group computes
  * @param payloads locations and checksums of the engines' payloads
  * @param instrumentGrace how long states wait for an instrument that this process does not know yet
  * @param recent signals that each partition keeps for queries
@@ -23,7 +24,7 @@ import java.util.Optional;
  */
 public record ClassificationOptions(
         List<String> engines,
-        LookbackOptions lookbacks,
+        StateLayout layout,
         ConfiguredPayloads payloads,
         Duration instrumentGrace,
         int recent,
@@ -65,7 +66,7 @@ public record ClassificationOptions(
         }
         return new ClassificationOptions(
                 engines,
-                LookbackOptions.from(settings),
+                LayoutOptions.from(settings).layout(),
                 new ConfiguredPayloads(locations, checksums),
                 settings.duration(
                         "classification.instrument-grace",

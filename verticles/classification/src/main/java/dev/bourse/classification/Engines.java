@@ -57,7 +57,7 @@ final class Engines implements AutoCloseable {
         try {
             List<EngineLoader.Loaded> loaded = loader.get().load(options.engines(), options.payloads());
             for (EngineLoader.Loaded one : loaded) {
-                one.engine().require(options.lookbacks().layout());
+                one.engine().require(options.layout());
                 LOG.info(
                         "classification: loaded engine {} version {}, sha-256 {}",
                         one.engine().id(),

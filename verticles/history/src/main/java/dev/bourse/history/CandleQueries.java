@@ -3,8 +3,11 @@ package dev.bourse.history;
 import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.query.QueryLimits;
 import dev.bourse.history.query.RowWriter;
-import dev.bourse.history.record.CandleJoin;
 import dev.bourse.history.table.HistorySql;
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.bar.BarJoin;
+import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.bus.BarJson;
 import dev.bourse.shared.bus.CandleRequest;
 import dev.bourse.shared.calendar.TradingCalendar;
 import dev.bourse.shared.time.Clock;
@@ -15,7 +18,11 @@ import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Answers requests for old candles on the event bus. Workers run the queries. */
@@ -23,6 +30,8 @@ final class CandleQueries {
     private static final int FAILED = 500;
     /** Minutes that one request reads, 69 days of a market that never closes. */
     private static final int MAX_MINUTES = 100_000;
+
+    private static final long MINUTE_MILLIS = 60_000;
 
     private final Vertx vertx;
     private final HistoryDatabase database;
@@ -51,28 +60,65 @@ final class CandleQueries {
     }
 
     private JsonObject candles(CandleRequest request) throws IOException {
-        CandleJoin join = new CandleJoin(
-                calendar, request.period(), request.limit(), request.priceDecimals(), request.sizeDecimals());
-        String sql = "SELECT epoch_ms(time), open, high, low, close, volume, trades FROM bars WHERE symbol = "
+        if (!request.period().isMultipleOf(BarSize.MINUTE)) {
+            return new JsonObject().put("bars", new JsonArray());
+        }
+        // One candle more is read, to see that the oldest one is complete.
+        long asked =
+                Math.min(MAX_MINUTES, (request.limit() + 1L) * request.period().nominalMillis() / MINUTE_MILLIS);
+        List<Bar> minutes = newestMinutes(request, asked);
+        BarJoin join = new BarJoin(calendar, request.period());
+        minutes.reversed().forEach(join::add);
+        long completeFrom = minutes.size() == asked ? minutes.getLast().start() : Long.MIN_VALUE;
+        return new JsonObject().put("bars", BarJson.encode(join.newest(request.limit(), completeFrom)));
+    }
+
+    private List<Bar> newestMinutes(CandleRequest request, long count) throws IOException {
+        List<Bar> minutes = new ArrayList<>();
+        String sql = "SELECT epoch_us(time), open, high, low, close, volume, buy_volume, sell_volume, turnover, trades"
+                + " FROM bars WHERE symbol = "
                 + HistorySql.quoted(request.symbol())
                 + (request.before() == CandleRequest.NOW
                         ? ""
                         : " AND time < make_timestamp(" + request.before() + " * 1000)")
-                + " ORDER BY time DESC LIMIT " + join.minutes(MAX_MINUTES);
+                + " ORDER BY time DESC LIMIT " + count;
         database.query(sql, limits, new RowWriter() {
             @Override
             public void columns(List<String> names) {}
 
             @Override
             public void row(List<@Nullable Object> values) {
-                join.addOlder(values.stream().map(String::valueOf).toList());
+                minutes.add(minute(values, request));
             }
 
             @Override
             public void end(boolean complete) {}
         });
-        JsonArray bars = new JsonArray();
-        join.oldestFirst().forEach(bar -> bars.add(new JsonArray(bar)));
-        return new JsonObject().put("bars", bars);
+        return minutes;
+    }
+
+    private static Bar minute(List<@Nullable Object> row, CandleRequest request) {
+        List<BigDecimal> sizes = decimals(row.subList(5, 8), request.sizeDecimals());
+        Optional<Bar.Prices> prices = Optional.of(row.subList(1, 5))
+                .filter(cells -> cells.stream().allMatch(Objects::nonNull))
+                .map(cells -> decimals(cells, request.priceDecimals()))
+                .map(four -> new Bar.Prices(four.get(0), four.get(1), four.get(2), four.get(3)));
+        int priceDecimals = prices.map(known -> known.close().scale()).orElse(request.priceDecimals());
+        BigDecimal turnover = decimals(
+                        row.subList(8, 9), priceDecimals + sizes.getFirst().scale())
+                .getFirst();
+        long start = Long.parseLong(String.valueOf(row.getFirst()));
+        long trades = Long.parseLong(String.valueOf(row.getLast()));
+        Bar.Totals totals = new Bar.Totals(sizes.get(0), sizes.get(1), sizes.get(2), turnover, trades);
+        return new Bar(start, start + MINUTE_MILLIS * 1_000, prices, totals);
+    }
+
+    /** The cells as exact numbers with the same decimals, at least {@code fewest}. */
+    private static List<BigDecimal> decimals(List<@Nullable Object> cells, int fewest) {
+        List<BigDecimal> values = cells.stream()
+                .map(cell -> new BigDecimal(String.valueOf(cell)).stripTrailingZeros())
+                .toList();
+        int decimals = values.stream().mapToInt(BigDecimal::scale).reduce(fewest, Math::max);
+        return values.stream().map(value -> value.setScale(decimals)).toList();
     }
 }

@@ -16,9 +16,9 @@ import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.query.QueryLimits;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.shared.access.Role;
+import dev.bourse.shared.bar.BarSize;
 import dev.bourse.shared.bus.CandleRequest;
 import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.calendar.Period;
 import dev.bourse.shared.cluster.Eventually;
 import dev.bourse.shared.cluster.ReplayLog;
 import dev.bourse.shared.cluster.TestNode;
@@ -231,16 +231,20 @@ class HistoryIT {
         Eventually.equal(
                 List.of("1", "2", "3", "4", "5", "6"), () -> query("SELECT sequence FROM ticks ORDER BY sequence"));
         assertThat(trades).hasSizeGreaterThan(100);
-        JsonObject request = CandleRequest.of(instrument, Period.HOUR, 1_766_500_000_000L, 10)
+        JsonObject request = CandleRequest.of(instrument, BarSize.parse("1h"), 1_766_500_000_000L, 10)
                 .json();
         JsonObject candles = TestNode.await(node().node()
                 .vertx()
                 .eventBus()
                 .<JsonObject>request(CandleRequest.ADDRESS, request)
                 .map(answer -> answer.body()));
-        assertThat(candles.getJsonArray("bars"))
+        assertThat(new JsonArray(candles.getJsonArray("bars").encode()))
                 .as("an hour with six ticks of 1.01 and 1.02")
-                .containsExactly(JsonArray.of(1_766_397_600_000L, 101, 102, 101, 102, 9, 6));
+                .containsExactly(new JsonObject("""
+                    {"start":1766397600000000,"end":1766401200000000,"open":"1.01","high":"1.02","low":"1.01",
+                    "close":"1.02","volume":"9","buyVolume":"0","sellVolume":"0","turnover":"9.15","trades":6,
+                    "vwap":"1.016667"}
+                    """));
         TestNode.await(second.stop().mapEmpty());
     }
 

@@ -50,6 +50,7 @@ class HistoryQueryTest {
                 .put(sequence)
                 .put(cents, 2)
                 .put(10, 0)
+                .put(sequence % 2 == 0 ? "buy" : "sell")
                 .end();
         return rows;
     }
@@ -144,6 +145,7 @@ class HistoryQueryTest {
                     .put(1)
                     .put(9_999_999_999_999L, 9)
                     .put(10_000_000_000_000L, 0)
+                    .put("")
                     .end();
             journal.append(rows.lines(), "1");
             journal.roll();

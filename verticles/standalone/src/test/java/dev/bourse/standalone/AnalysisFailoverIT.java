@@ -7,6 +7,7 @@ import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.payload.ConfiguredPayloads;
 import dev.bourse.classification.payload.EngineLoader;
+import dev.bourse.shared.bar.BarSize;
 import dev.bourse.shared.bus.Stage;
 import dev.bourse.shared.cluster.Eventually;
 import dev.bourse.shared.cluster.Node;
@@ -19,7 +20,6 @@ import dev.bourse.shared.launch.Group;
 import dev.bourse.shared.message.Signal;
 import dev.bourse.standalone.SimulatedData.IndexTick;
 import dev.bourse.state.StateGroup;
-import dev.bourse.state.bar.BarPeriod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -193,7 +193,7 @@ class AnalysisFailoverIT {
                         .put("period", "1m");
                 // The owner rejects queries until it is up to date.
                 Eventually.equal(
-                        expected.bars(instrument.id(), BarPeriod.MINUTE),
+                        expected.bars(instrument.id(), BarSize.MINUTE),
                         () -> await(node.vertx()
                                 .eventBus()
                                 .<JsonObject>request(Stage.STATES.query(partition), query)

@@ -6,7 +6,7 @@ import dev.bourse.shared.cluster.Eventually;
 import dev.bourse.shared.cluster.TestNode;
 import dev.bourse.shared.cluster.TestNode.TestCluster;
 import dev.bourse.standalone.analyse.UsTrades;
-import dev.bourse.state.bar.BarPeriod;
+import dev.bourse.state.bar.BarRules;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -152,14 +152,14 @@ class ClusterIT {
 
     private static void assertSameBars(AnalysisResult expected, FourProcesses processes) {
         expected.bars().forEach((symbol, periods) -> {
-            for (BarPeriod period : BarPeriod.values()) {
-                List<String> rows = periods.getOrDefault(period.word(), List.of());
-                assertThat(processes.bars(symbol, period.word()).stream()
+            BarRules.DEFAULT.kept().forEach((period, kept) -> {
+                List<String> rows = periods.getOrDefault(period.toString(), List.of());
+                assertThat(processes.bars(symbol, period.toString()).stream()
                                 .map(ClusterIT::bar)
                                 .toList())
                         .as("%s %s", symbol, period)
-                        .isEqualTo(rows.subList(Math.max(0, rows.size() - period.barsKept()), rows.size()));
-            }
+                        .isEqualTo(rows.subList(Math.max(0, rows.size() - kept), rows.size()));
+            });
         });
     }
 

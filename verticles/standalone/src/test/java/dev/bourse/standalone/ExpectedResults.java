@@ -2,11 +2,12 @@ package dev.bourse.standalone;
 
 import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.partition.StateClassifier;
+import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.bus.BarJson;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.Signal;
 import dev.bourse.shared.message.TickBatch;
 import dev.bourse.shared.partition.Partitions;
-import dev.bourse.state.bar.BarPeriod;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;
 import io.vertx.core.json.JsonArray;
@@ -42,15 +43,11 @@ final class ExpectedResults {
     }
 
     /** Returns the bars of an instrument in the format of the query. */
-    JsonArray bars(int instrument, BarPeriod period) {
-        JsonArray bars = new JsonArray();
-        states.find(instrument)
+    JsonArray bars(int instrument, BarSize period) {
+        return BarJson.encode(states.find(instrument)
                 .orElseThrow()
-                .bars(period)
-                .forEach(
-                        5_000,
-                        (start, open, high, low, close, volume, trades) ->
-                                bars.add(JsonArray.of(start, open, high, low, close, volume, trades)));
-        return bars;
+                .bars()
+                .newest(period, 5_000)
+                .orElseThrow());
     }
 }

@@ -1,6 +1,5 @@
 package dev.bourse.standalone;
 
-import dev.bourse.shared.calendar.Period;
 import dev.bourse.shared.cluster.TestNode.TestCluster;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -76,9 +75,7 @@ final class FourProcesses implements AutoCloseable {
 
     /** Returns the newest bars of a symbol from the web server, oldest first. */
     List<JsonObject> bars(String symbol, String period) {
-        long seconds = Period.ofWord(period).orElseThrow().seconds();
-        return objects(
-                rest("/v1/analysis/candles/" + encoded(symbol) + "?limit=5000&resolution=" + seconds), "candles");
+        return objects(rest("/v1/analysis/candles/" + encoded(symbol) + "?limit=5000&period=" + period), "candles");
     }
 
     /** Stops all processes at the same time by SIGTERM, and checks that they end without errors. */

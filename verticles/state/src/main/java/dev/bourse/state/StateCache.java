@@ -89,7 +89,7 @@ final class StateCache implements CacheSource {
         return switch (unit) {
             case NUMBER -> String.valueOf(value);
             case TIME -> String.valueOf(value * 1_000);
-            case PRICE, SIZE, FINE ->
+            case PRICE, PERCENT, SIZE, FINE ->
                 BigDecimal.valueOf(value, unit.decimals(instrument)).toPlainString();
         };
     }

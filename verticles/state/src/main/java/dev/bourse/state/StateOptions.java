@@ -2,14 +2,13 @@ package dev.bourse.state;
 
 import dev.bourse.shared.calendar.TradingCalendar;
 import dev.bourse.shared.config.CalendarOptions;
-import dev.bourse.shared.config.LookbackOptions;
+import dev.bourse.shared.config.LayoutOptions;
 import dev.bourse.shared.config.Settings;
-import dev.bourse.state.bar.BarPeriod;
+import dev.bourse.shared.message.StateLayout;
+import dev.bourse.state.bar.BarRules;
 import dev.bourse.state.instrument.StateRules;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The options of the state group.
@@ -44,12 +43,9 @@ public record StateOptions(
 
     private static StateRules rules(Settings settings) {
         StateRules standard = StateRules.DEFAULT;
-        Map<BarPeriod, Integer> kept = new EnumMap<>(BarPeriod.class);
-        for (BarPeriod period : BarPeriod.values()) {
-            kept.put(period, settings.integer("state.bars-" + period.word(), period.barsKept(), 2, 1_000_000));
-        }
         int ticks = settings.integer("state.ticks", standard.ticks(), 2, 65_536);
-        List<Integer> lookbacks = LookbackOptions.from(settings).lookbacks();
+        StateLayout layout = LayoutOptions.from(settings).layout();
+        BarRules bars = bars(settings).with(layout.indicators());
         Duration lateness = settings.duration(
                 "state.lateness", Duration.ofMillis(standard.latenessMillis()), Duration.ZERO, Duration.ofHours(1));
         int shortTicks = settings.integer("state.exponential-short", standard.shortTicks(), 1, 1_000_000);
@@ -58,10 +54,19 @@ public record StateOptions(
         TradingCalendar calendar = CalendarOptions.from(settings).calendar();
         try {
             return new StateRules(
-                    ticks, lookbacks, lateness.toMillis(), shortTicks, longTicks, buckets, calendar, kept);
+                    ticks, layout.lookbacks(), lateness.toMillis(), shortTicks, longTicks, buckets, calendar, bars);
         } catch (IllegalArgumentException invalid) {
             settings.fault("state", String.valueOf(invalid.getMessage()));
             return standard;
+        }
+    }
+
+    private static BarRules bars(Settings settings) {
+        try {
+            return BarRules.DEFAULT.plus(settings.list("state.bars", List.of()));
+        } catch (IllegalArgumentException invalid) {
+            settings.fault("state.bars", String.valueOf(invalid.getMessage()));
+            return BarRules.DEFAULT;
         }
     }
 }

@@ -1,10 +1,13 @@
 package dev.bourse.state;
 
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.bus.BarJson;
+import dev.bourse.shared.indicator.Indicator;
 import dev.bourse.shared.message.LookbackField;
 import dev.bourse.shared.message.StateBatch;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.StateLayout;
-import dev.bourse.state.bar.BarPeriod;
 import dev.bourse.state.index.IndexAssembler;
 import dev.bourse.state.index.IndexPartial;
 import dev.bourse.state.instrument.InstrumentState;
@@ -13,6 +16,7 @@ import dev.bourse.state.partition.StatePartition;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -21,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /** Answers queries for a partition's states as JSON. Used on the partition's context. */
 final class StateQueries {
     private static final Logger LOG = LoggerFactory.getLogger(StateQueries.class);
-    private static final int MAX_BARS = 5_000;
+    private static final int MAX_BARS = 5_000 + Indicator.WARM_UP_BARS;
 
     private final StatePartition partition;
     private final StateRules rules;
@@ -75,21 +79,24 @@ final class StateQueries {
     /** Bars of one period, oldest first. */
     private JsonObject bars(JsonObject query) {
         InstrumentState state = state(query);
-        String word = query.getString("period", "");
-        BarPeriod period = BarPeriod.of(word)
-                .orElseThrow(() -> new Rejection(
-                        400, "period: '" + word + "' is not allowed; allowed are 1m, 5m, 1h, 1d, 1w and 1mo"));
+        BarSize size = size(query.getString("period", ""));
         int limit = query.getInteger("limit", 300);
         if (limit < 1 || limit > MAX_BARS) {
             throw new Rejection(400, "limit: '" + limit + "' is not allowed; allowed is 1 to " + MAX_BARS);
         }
-        JsonArray bars = new JsonArray();
-        state.bars(period)
-                .forEach(
-                        limit,
-                        (start, open, high, low, close, volume, trades) ->
-                                bars.add(JsonArray.of(start, open, high, low, close, volume, trades)));
-        return new JsonObject().put("bars", bars);
+        List<Bar> bars = state.bars()
+                .newest(size, limit)
+                .orElseThrow(() ->
+                        new Rejection(400, "period: '" + size + "' is not computed; add it to the setting state.bars"));
+        return new JsonObject().put("bars", BarJson.encode(bars));
+    }
+
+    private static BarSize size(String word) {
+        try {
+            return BarSize.parse(word);
+        } catch (IllegalArgumentException invalid) {
+            throw new Rejection(400, "period: " + invalid.getMessage());
+        }
     }
 
     /** All values of one instrument. {@code index} is the newest price of the index, ABSENT if there is none. */

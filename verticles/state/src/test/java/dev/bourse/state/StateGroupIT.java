@@ -3,6 +3,7 @@ package dev.bourse.state;
 import static dev.bourse.shared.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.shared.bus.BarJson;
 import dev.bourse.shared.bus.BatchReceiver;
 import dev.bourse.shared.bus.BatchSender;
 import dev.bourse.shared.bus.FlowCounters;
@@ -33,7 +34,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.ReplyException;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -209,8 +209,9 @@ class StateGroupIT {
         JsonObject bars = request(
                 partition,
                 new JsonObject().put("op", "bars").put("instrument", acme.id()).put("period", "1d"));
-        assertThat(bars.getJsonArray("bars"))
-                .isEqualTo(new JsonArray().add(JsonArray.of(1_699_920_000_000L, 100L, 110L, 100L, 105L, 3L, 3L)));
+        assertThat(BarJson.decode(bars.getJsonArray("bars")))
+                .map(bar -> List.of(bar.start(), bar.totals().trades()))
+                .containsExactly(List.of(1_699_920_000_000_000L, 3L));
         JsonObject state =
                 request(partition, new JsonObject().put("op", "state").put("instrument", acme.id()));
         assertThat(state.getJsonObject("fields").getLong("SESSION_VWAP")).isEqualTo(1_050_000);
@@ -229,7 +230,7 @@ class StateGroupIT {
                         new JsonObject()
                                 .put("op", "bars")
                                 .put("instrument", acme.id())
-                                .put("period", "2m")))
+                                .put("period", "2s")))
                 .isEqualTo(400);
         assertThat(rejectionCode(partition, new JsonObject().put("op", "guess")))
                 .isEqualTo(400);

@@ -2,9 +2,10 @@ package dev.bourse.web;
 
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.http.HttpListener;
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.indicator.Indicator;
 import dev.bourse.shared.instrument.Universe;
 import dev.bourse.web.bridge.Bridge;
+import dev.bourse.web.chart.Chart;
 import dev.bourse.web.chart.Charts;
 import dev.bourse.web.market.ConflatingBuffer;
 import dev.bourse.web.market.InstrumentTable;
@@ -22,6 +23,7 @@ import dev.bourse.web.site.StaticFileHandler;
 import dev.bourse.web.view.BrowserClients;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
@@ -100,11 +102,12 @@ public final class WebServer extends VerticleBase {
         // In this order, so that the next update handles changes that occur during the first one.
         node.instruments().onChange((change, universe) -> changed.set(universe));
         setInstruments(node.instruments().universe());
-        RestApi rest = new RestApi(market, signals, sortedRowsCache, owners, new HistoryQueries(node.vertx(), context));
+        HistoryQueries history = new HistoryQueries(node.vertx(), context);
+        RestApi rest = new RestApi(market, signals, sortedRowsCache, owners, history);
         Bridge bridge = new Bridge(clients, options.sockets(), node.clock(), node.telemetry());
         vertx.setPeriodic(
                 Math.max(1, options.intervals().frame().toMillis() / CHECKS_PER_FRAME),
-                timer -> update(owners, bridge));
+                timer -> update(owners, history, bridge));
         return vertx.executeBlocking(() -> StaticFileHandler.load(WebServer.class.getClassLoader()))
                 .compose(files -> rest.router(vertx).compose(api -> listen(router(files, api, bridge))));
     }
@@ -171,7 +174,7 @@ public final class WebServer extends VerticleBase {
         return new HttpListener(vertx, "web", http).start(router).onSuccess(server -> port = server.actualPort());
     }
 
-    private void update(OwnerQueries owners, Bridge bridge) {
+    private void update(OwnerQueries owners, HistoryQueries history, Bridge bridge) {
         Universe universe = changed.getAndSet(null);
         if (universe != null) {
             setInstruments(universe);
@@ -179,11 +182,25 @@ public final class WebServer extends VerticleBase {
         updates.drainTo(market, signals);
         long now = node.clock().millis();
         clients.tick(now, bridge);
-        for (Charts.BarRequest request : charts.due(now)) {
-            Instrument instrument = request.chart().instrument();
-            owners.bars(instrument.id(), request.chart().period(), request.limit())
-                    .onComplete(bars -> charts.answered(request, bars), failed -> charts.failed(request));
-        }
+        charts.due(now).forEach(request -> refresh(request, owners, history));
+    }
+
+    private void refresh(Charts.BarRequest request, OwnerQueries owners, HistoryQueries history) {
+        Chart chart = request.chart();
+        owners.bars(chart.instrument().id(), chart.period(), request.limit())
+                .compose(bars -> history.candles(
+                                chart.instrument(),
+                                chart.period(),
+                                chart.needsWarmUp(bars) ? Chart.BARS + Indicator.WARM_UP_BARS : 0,
+                                bars)
+                        .onSuccess(warmUp -> charts.answered(request, bars, warmUp)))
+                .onFailure(failure -> {
+                    if (failure instanceof ReplyException reply && reply.failureCode() == 400) {
+                        charts.rejected(request, String.valueOf(reply.getMessage()));
+                    } else {
+                        charts.failed(request);
+                    }
+                });
     }
 
     private void setInstruments(Universe universe) {

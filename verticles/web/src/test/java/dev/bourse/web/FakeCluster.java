@@ -1,6 +1,8 @@
 package dev.bourse.web;
 
 import com.hazelcast.core.HazelcastInstance;
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.bus.BarJson;
 import dev.bourse.shared.bus.BatchMessageCodec;
 import dev.bourse.shared.bus.BatchPublisher;
 import dev.bourse.shared.bus.FlowCounters;
@@ -181,12 +183,12 @@ public final class FakeCluster implements InstrumentRegistry, Telemetry {
         switch (op) {
             case "latest" -> query.reply(latest(partition));
             case "bars" -> {
-                JsonArray bars = new JsonArray();
+                List<Bar> bars = new ArrayList<>();
                 int limit = Math.min(400, query.body().getInteger("limit"));
                 for (int bar = 400 - limit; bar < 400; bar++) {
-                    bars.add(new JsonArray(List.of(bar * 60_000L, 10_000, 10_200, 9_900, 10_100, 700, 12)));
+                    bars.add(StateBatches.bar(bar, "101.00", 12));
                 }
-                query.reply(new JsonObject().put("bars", bars));
+                query.reply(new JsonObject().put("bars", BarJson.encode(bars)));
             }
             case "state" ->
                 query.reply(new JsonObject()

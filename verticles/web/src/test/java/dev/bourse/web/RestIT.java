@@ -93,14 +93,14 @@ class RestIT {
     }
 
     @Test
-    void barsAreOldestFirstAndInDecimals() throws Exception {
-        JsonObject candles = valid("analysisCandles", get("/v1/analysis/candles/S00005?resolution=60&limit=2"));
+    void candlesHaveDecimalsAndIndicatorsOverEarlierCandles() throws Exception {
+        JsonObject candles =
+                valid("analysisCandles", get("/v1/analysis/candles/S00005?period=60s&limit=1&indicators=atr"));
         assertThat(candles).isEqualTo(new JsonObject("""
-            {"symbol":"S00005","resolution":60,"candles":[
-            {"start":23880000000,"open":"100.00","high":"102.00","low":"99.00","close":"101.00",
-                "volume":"700","trades":12},
-            {"start":23940000000,"open":"100.00","high":"102.00","low":"99.00","close":"101.00",
-                "volume":"700","trades":12}]}\
+            {"symbol":"S00005","period":"1m","candles":[
+            {"start":23940000000,"end":24000000000,"open":"100.00","high":"102.00","low":"99.00","close":"101.00",
+                "volume":"700","buyVolume":"400","sellVolume":"200","turnover":"70350.00","trades":12,
+                "vwap":"100.500000","indicators":{"atr_14":"3.000000"}}]}\
             """));
         assertThat(valid("analysisCandles", get("/v1/analysis/candles/S00005?resolution=86400"))
                         .getJsonArray("candles"))
@@ -127,7 +127,8 @@ class RestIT {
         "/v1/analysis/instruments?colour=red, colour",
         "/v1/analysis/states/no%20symbol, symbol",
         "/v1/analysis/states/aaaaaaaaaabbbbbbbbbbccccccccccddd, symbol",
-        "/v1/analysis/candles/S00001, resolution",
+        "/v1/analysis/candles/S00001?period=5x, period",
+        "/v1/analysis/candles/S00001?indicators=rsi:0, indicators",
         "/v1/analysis/candles/S00001?resolution=1, resolution",
         "/v1/analysis/candles/S00001?resolution=60&limit=0, limit",
         "/v1/analysis/candles/S00001?resolution=60&limit=5001, limit",

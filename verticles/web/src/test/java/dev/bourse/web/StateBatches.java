@@ -1,5 +1,6 @@
 package dev.bourse.web;
 
+import dev.bourse.shared.bar.Bar;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.Universe;
 import dev.bourse.shared.message.BatchHeader;
@@ -7,9 +8,11 @@ import dev.bourse.shared.message.Signal;
 import dev.bourse.shared.message.StateBatch;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.StateLayout;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** States and instruments for tests. */
@@ -74,5 +77,18 @@ public final class StateBatches {
                 5_000,
                 new Signal.Cause(sequence, 1_000 * sequence),
                 List.of(new Signal.Input("last", 10_100, 2)));
+    }
+
+    /** A bar of a minute that opens at 100.00 and has a volume of 700. */
+    public static Bar bar(long minute, String close, long trades) {
+        Bar.Prices prices = new Bar.Prices(
+                new BigDecimal("100.00"), new BigDecimal("102.00"), new BigDecimal("99.00"), new BigDecimal(close));
+        Bar.Totals totals = new Bar.Totals(
+                new BigDecimal("700"),
+                new BigDecimal("400"),
+                new BigDecimal("200"),
+                new BigDecimal("70350.00"),
+                trades);
+        return new Bar(minute * 60_000_000, (minute + 1) * 60_000_000, Optional.of(prices), totals);
     }
 }

@@ -7,6 +7,7 @@ import dev.bourse.shared.message.Signal;
 import dev.bourse.shared.message.SignalBatch;
 import dev.bourse.shared.message.StateBatch;
 import dev.bourse.shared.message.TickBatch;
+import dev.bourse.shared.message.TickFlags;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
@@ -81,9 +82,17 @@ public final class BatchRows {
                         .put(ticks.sequence(i))
                         .put(ticks.price(i), instrument.priceDecimals())
                         .put(ticks.size(i), instrument.sizeDecimals())
+                        .put(aggressor(ticks.flags(i)))
                         .end();
             }
         }
+    }
+
+    private static String aggressor(int flags) {
+        if (TickFlags.isBuy(flags)) {
+            return "buy";
+        }
+        return TickFlags.isSell(flags) ? "sell" : "";
     }
 
     private void addSignals(SignalBatch batch, Filter filter) {

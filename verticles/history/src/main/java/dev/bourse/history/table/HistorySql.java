@@ -20,6 +20,9 @@ public final class HistorySql {
      */
     private static final String ORDER = "(epoch_us(time)::HUGEINT * 1000000000000 + sequence)";
 
+    /** The value of a tick. From 10^15 on it is null, so that no sum can stop the conversion by an overflow. */
+    private static final String VALUE = "try((price::DECIMAL(28,9) * quantity::DECIMAL(28,9))::DECIMAL(33,18))";
+
     private static final String BAR_KEY = "day, date_trunc('minute', time) AS time, symbol";
 
     private HistorySql() {}
@@ -46,6 +49,9 @@ public final class HistorySql {
     public static String barsOf(String ticks) {
         return "SELECT " + BAR_KEY + ", arg_min(price, " + ORDER + ") AS open, max(price) AS high, min(price) AS low,"
                 + " arg_max(price, " + ORDER + ") AS close, sum(quantity) AS volume, count(*) AS trades,"
+                + " sum(if(aggressor = 'buy', quantity, 0)) AS buy_volume,"
+                + " sum(if(aggressor = 'sell', quantity, 0)) AS sell_volume,"
+                + " coalesce(sum(" + VALUE + "), 0) AS turnover,"
                 + " min(" + ORDER + ")::DECIMAL(38,0) AS opened, max(" + ORDER + ")::DECIMAL(38,0) AS closed"
                 + " FROM (" + ticks + ") GROUP BY ALL";
     }
@@ -54,7 +60,9 @@ public final class HistorySql {
     public static String joinedBars(String bars) {
         return "SELECT day, time, symbol, arg_min(open, opened) AS open, max(high) AS high, min(low) AS low,"
                 + " arg_max(close, closed) AS close, sum(volume)::DECIMAL(38,9) AS volume,"
-                + " sum(trades)::BIGINT AS trades, min(opened) AS opened, max(closed) AS closed"
+                + " sum(trades)::BIGINT AS trades, sum(buy_volume)::DECIMAL(38,9) AS buy_volume,"
+                + " sum(sell_volume)::DECIMAL(38,9) AS sell_volume, sum(turnover)::DECIMAL(38,18) AS turnover,"
+                + " min(opened) AS opened, max(closed) AS closed"
                 + " FROM (" + bars + ") GROUP BY day, time, symbol";
     }
 
@@ -84,7 +92,7 @@ public final class HistorySql {
      * @param ticks the files of the ticks, whose text files have no bars yet
      */
     public static String barsView(HistoryFiles bars, HistoryFiles ticks) {
-        String columns = "day, time, symbol, open, high, low, close, volume, trades";
+        String columns = "day, time, symbol, open, high, low, close, volume, trades, buy_volume, sell_volume, turnover";
         List<String> joined = new ArrayList<>();
         if (!bars.parts().isEmpty()) {
             joined.add(parquet(columns + ", opened, closed", bars.parts()));

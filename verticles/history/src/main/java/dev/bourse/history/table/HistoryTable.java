@@ -13,7 +13,8 @@ public enum HistoryTable {
             new Column("symbol", "VARCHAR"),
             new Column("sequence", "BIGINT"),
             new Column("price", Column.DECIMAL),
-            new Column("quantity", Column.DECIMAL)),
+            new Column("quantity", Column.DECIMAL),
+            new Column("aggressor", "VARCHAR")),
     /** The signals of the analysis. */
     SIGNALS(
             new Column("symbol", "VARCHAR"),

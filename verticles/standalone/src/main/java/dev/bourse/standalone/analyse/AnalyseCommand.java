@@ -43,8 +43,6 @@ import picocli.CommandLine.Spec;
         description = "Runs state and classification over a recorded file and writes bars.csv, states.csv, signals.csv"
                 + " and rejects.csv.")
 public final class AnalyseCommand implements Callable<Integer> {
-    /** Keeps all bars. This is more than a century has minutes, and the memory grows with the number of bars. */
-    private static final int ALL_BARS = 16_000_000;
 
     /** Minimum size of a file in bytes for a warm-up. For smaller files it takes longer than it saves. */
     private static final long WORTH_WARMING = 1_000_000;
@@ -110,7 +108,7 @@ public final class AnalyseCommand implements Callable<Integer> {
 
     private void run() throws IOException, InterruptedException {
         Settings allSettings = Settings.of(asSettings());
-        StateRules rules = StateOptions.from(allSettings).rules().keeping(ALL_BARS);
+        StateRules rules = StateOptions.from(allSettings).rules();
         ClassificationOptions classification = ClassificationOptions.from(allSettings);
         if (!allSettings.faults().isEmpty()) {
             throw new IllegalArgumentException(String.join("; ", allSettings.faults()));

@@ -79,7 +79,7 @@ final class Analysis implements AutoCloseable {
         }
     }
 
-    /** Writes the last states and all bars, sorted by symbol. */
+    /** Writes the last states and the remaining bars, sorted by symbol. */
     Result finish() {
         List<InstrumentState> all = new ArrayList<>();
         for (StatePartition partition : states) {
@@ -87,7 +87,7 @@ final class Analysis implements AutoCloseable {
         }
         all.sort(Comparator.comparing(state -> state.instrument().symbol()));
         all.forEach(this::writeState);
-        all.forEach(barsCsv::write);
+        all.forEach(state -> state.bars().forEach(barsCsv));
         return new Result(barsCsv.rows(), statesCsv.rows(), signalsCsv.rows(), dropped);
     }
 
@@ -100,6 +100,7 @@ final class Analysis implements AutoCloseable {
         minuteEnds[id] = Long.MIN_VALUE;
         Instrument instrument = instruments.apply(id);
         states[partition].add(instrument);
+        states[partition].find(id).orElseThrow().bars().onEviction(barsCsv);
         classes[partition].add(instrument);
     }
 

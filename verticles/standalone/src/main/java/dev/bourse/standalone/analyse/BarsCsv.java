@@ -1,40 +1,42 @@
 package dev.bourse.standalone.analyse;
 
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.bar.BarSize;
 import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.state.bar.BarPeriod;
-import dev.bourse.state.instrument.InstrumentState;
+import dev.bourse.state.bar.BarListener;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Optional;
 
-/** Writes {@code bars.csv}, sorted by symbol, period and start. */
-final class BarsCsv implements AutoCloseable {
+/** Writes {@code bars.csv}. The bars of one symbol and period are in the order of their starts. */
+final class BarsCsv implements BarListener, AutoCloseable {
     private final CsvFile file;
 
     BarsCsv(Path directory) throws IOException {
         file = new CsvFile(directory.resolve("bars.csv"), "symbol,period,start,open,high,low,close,volume,trades");
     }
 
-    void write(InstrumentState state) {
-        Instrument instrument = state.instrument();
-        byte[] symbol = instrument.symbol().getBytes(StandardCharsets.US_ASCII);
-        int price = instrument.priceDecimals();
-        for (BarPeriod period : BarPeriod.values()) {
-            byte[] word = period.word().getBytes(StandardCharsets.US_ASCII);
-            state.bars(period)
-                    .forEach(
-                            Integer.MAX_VALUE,
-                            (start, open, high, low, close, volume, trades) -> file.field(symbol)
-                                    .field(word)
-                                    .field(start)
-                                    .field(open, price)
-                                    .field(high, price)
-                                    .field(low, price)
-                                    .field(close, price)
-                                    .field(volume, instrument.sizeDecimals())
-                                    .field(trades)
-                                    .endRow());
-        }
+    @Override
+    public void bar(Instrument instrument, BarSize size, Bar bar) {
+        text(instrument.symbol());
+        text(size.toString());
+        file.field(bar.start() / 1_000);
+        decimal(bar.prices().map(Bar.Prices::open));
+        decimal(bar.prices().map(Bar.Prices::high));
+        decimal(bar.prices().map(Bar.Prices::low));
+        decimal(bar.prices().map(Bar.Prices::close));
+        decimal(Optional.of(bar.totals().volume()));
+        file.field(bar.totals().trades()).endRow();
+    }
+
+    private void decimal(Optional<BigDecimal> value) {
+        text(value.map(BigDecimal::toPlainString).orElse(""));
+    }
+
+    private void text(String text) {
+        file.field(text.getBytes(StandardCharsets.US_ASCII));
     }
 
     long rows() {

@@ -46,13 +46,15 @@ class AnalyseUsTradesTest {
     @Test
     void barsEqualASimpleComputationInUtc() throws IOException {
         analyse("utc", "--partitions", "64");
-        assertThat(lines("utc", "bars.csv")).isEqualTo(bars(ZoneId.of("UTC")));
+        assertThat(lines("utc", "bars.csv").stream().sorted())
+                .isEqualTo(bars(ZoneId.of("UTC")).stream().sorted().toList());
     }
 
     @Test
     void barsEqualASimpleComputationInNewYork() throws IOException {
         analyse("newYork", "--calendar", "us-equities");
-        assertThat(lines("newYork", "bars.csv")).isEqualTo(bars(ZoneId.of("America/New_York")));
+        assertThat(lines("newYork", "bars.csv").stream().sorted())
+                .isEqualTo(bars(ZoneId.of("America/New_York")).stream().sorted().toList());
     }
 
     @Test

@@ -1,12 +1,12 @@
 package dev.bourse.state.bar;
 
-/** Receives bars, one per call. */
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.instrument.Instrument;
+
+/** Receives bars. Those of one instrument and size arrive from oldest to newest. */
 @FunctionalInterface
 public interface BarListener {
-    /**
-     * @param start first millisecond of the bar, since 1970
-     * @param volume sum of sizes, in size units
-     * @param trades number of ticks
-     */
-    void bar(long start, long open, long high, long low, long close, long volume, long trades);
+    /** Receives one bar, with the values of its indicators. */
+    void bar(Instrument instrument, BarSize size, Bar bar);
 }

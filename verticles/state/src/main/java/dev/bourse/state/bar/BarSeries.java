@@ -1,268 +1,228 @@
 package dev.bourse.state.bar;
 
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.indicator.IndicatorCalculator;
+import dev.bourse.shared.message.Scale;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bars of one instrument and one period, from oldest to newest, up to a maximum number. An interval without ticks
- * has no bar. The newest bars, which a tick can still change, take eight longs each. Older ones are {@link ClosedBars}.
- * Ticks with the same time count in the order of their arrival. Used by one thread.
+ * The newest bars of one instrument and size. A bar is <em>open</em> while ticks can be added to it, then
+ * <em>closed</em>, and is <em>evicted</em> when the series is full. Subclasses decide to which bar a tick belongs. Used
+ * by one thread.
  */
-public final class BarSeries {
-    private static final int WORDS = 8;
-    private static final int START = 0;
-    private static final int OPEN = 1;
-    private static final int HIGH = 2;
-    private static final int LOW = 3;
-    private static final int CLOSE = 4;
-    private static final int VOLUME = 5;
-    private static final int TRADES = 6;
-    /**
-     * Offsets of the first and the last tick from the start of the bar, 32 bits each. They decide which ticks set open
-     * and close.
-     */
-    private static final int EDGES = 7;
-    /** The edges of a saved bar that no tick can change any more. */
-    private static final long CLOSED = -1;
+abstract sealed class BarSeries permits TimeBars, ActivityBars {
+    /** The open bars, oldest first. */
+    final List<MutableBar> open = new ArrayList<>(2);
 
-    private static final long LOW_BITS = 0xffff_ffffL;
-
-    private final BarPeriod period;
+    private final BarSize size;
     private final int capacity;
-    private final long latenessMillis;
-    private @Nullable ClosedBars closed;
-    private long[] open = new long[WORDS];
-    private int openSize;
-    private long newestStart = Long.MAX_VALUE;
-    private long newestEnd = Long.MIN_VALUE;
-    private int newestAt;
+    private final @Nullable SeriesIndicators indicators;
+    private ClosedBars closed = new ClosedBars();
+    private Scale scale;
+    private @Nullable Consumer<Bar> evictions;
+    /** The bar that closed last. The next one uses its memory. */
+    private @Nullable MutableBar spare;
+    /** The microsecond after the start of the last evicted bar. */
+    private long keptFrom = Long.MIN_VALUE;
 
-    /**
-     * A series that keeps the newest {@code capacity} bars, 1 or more.
-     *
-     * @param latenessMillis how much older than the newest tick a tick may be
-     */
-    public BarSeries(BarPeriod period, int capacity, long latenessMillis) {
-        this.period = period;
-        this.capacity = capacity;
-        this.latenessMillis = latenessMillis;
+    BarSeries(BarSize size, BarRules rules, Scale scale) {
+        this.size = size;
+        this.capacity = Objects.requireNonNull(rules.kept().get(size));
+        this.indicators = rules.calculator(size).map(SeriesIndicators::new).orElse(null);
+        this.scale = scale;
     }
 
-    public int size() {
-        return closedSize() + openSize;
+    /** Adds a trade that is within the lateness. */
+    abstract void add(long time, long price, long tickSize, int flags);
+
+    /** Called after the bars or their scale were replaced. */
+    abstract void replaced();
+
+    final BarSize size() {
+        return size;
     }
 
-    /** Volume of the newest bar, 0 if there is none. */
-    public long newestVolume() {
-        return openSize == 0 ? 0 : open[newestAt + VOLUME];
+    final Scale scale() {
+        return scale;
     }
 
-    /** Adds a tick that is within the lateness. If the series is full, a tick older than all bars is ignored. */
-    public void add(MarketCalendar calendar, long time, long price, long tickSize) {
-        if (time >= newestStart && time < newestEnd) {
-            merge(newestAt, time, price, tickSize);
-        } else if (time >= newestEnd) {
-            long start = calendar.start(period, time);
-            close(time - latenessMillis);
-            newestEnd = calendar.end(period);
-            newestStart = start;
-            newestAt = open(openSize, start, time, price, tickSize);
-        } else {
-            correct(calendar.start(period, time), time, price, tickSize);
+    /** No bar that starts at this microsecond or later was evicted. */
+    final long keptFrom() {
+        return keptFrom;
+    }
+
+    /** The end of the newest bar, 0 if there is none. */
+    final long newestEnd() {
+        return open.isEmpty() ? closed.newestEnd() : open.getLast().end;
+    }
+
+    final void onEviction(Consumer<Bar> listener) {
+        evictions = listener;
+    }
+
+    /** Inserts a bar without ticks among the open ones. */
+    final MutableBar openBar(int index, long start, long end) {
+        MutableBar bar = spare == null ? new MutableBar() : spare;
+        spare = null;
+        while (closed.size() > 0 && closed.size() + open.size() >= capacity) {
+            closed.removeFirst(bar);
+            evict(bar);
+        }
+        bar.reset(start, end);
+        open.add(index, bar);
+        return bar;
+    }
+
+    private void evict(MutableBar bar) {
+        long start = Math.max(keptFrom, bar.start * 1_000);
+        keptFrom = start + 1;
+        if (evictions != null) {
+            Bar value = bar.toBar(start, scale);
+            evictions.accept(indicators == null ? value : indicators.evicted().annotate(value));
+        } else if (indicators != null) {
+            indicators.evicted().add(bar.toBar(start, scale));
         }
     }
 
-    /** Passes the newest {@code limit} bars to the listener, oldest first. */
-    public void forEach(int limit, BarListener listener) {
-        int skipped = Math.max(0, size() - limit);
-        if (closed != null) {
-            ClosedBars.Cursor bar = closed.cursor();
-            for (int index = 0; bar.next(); index++) {
-                if (index >= skipped) {
-                    listener.bar(
-                            bar.start(), bar.open(), bar.high(), bar.low(), bar.close(), bar.volume(), bar.trades());
-                }
+    /** Closes the oldest open bar. */
+    final void closeOldest() {
+        MutableBar bar = open.removeFirst();
+        closed.add(bar);
+        spare = bar;
+        if (indicators != null) {
+            indicators.close(value(bar));
+        }
+    }
+
+    /** Notes that the bars before the newest one have changed. */
+    final void completedBarsChanged() {
+        if (indicators != null) {
+            indicators.invalidate();
+        }
+    }
+
+    final boolean hasIndicators() {
+        return indicators != null;
+    }
+
+    /** Writes the indicators of the newest completed bar into a state record. Returns the index after them. */
+    final int writeIndicators(long[] record, int at) {
+        SeriesIndicators present = Objects.requireNonNull(indicators);
+        if (present.isStale()) {
+            present.refresh(
+                    open.stream()
+                            .limit(Math.max(0, open.size() - 1))
+                            .map(this::value)
+                            .toList(),
+                    scale);
+        }
+        return present.write(record, at);
+    }
+
+    /** The newest {@code limit} bars with their indicators, oldest first. */
+    final List<Bar> newest(int limit) {
+        List<Bar> bars = new ArrayList<>();
+        IndicatorCalculator calculator =
+                indicators == null ? null : indicators.evicted().copy();
+        ClosedBars.Cursor cursor = closed.cursor();
+        MutableBar decoded = new MutableBar();
+        int count = closed.size() + open.size();
+        long earliest = keptFrom;
+        for (int index = 0; index < count; index++) {
+            MutableBar bar = cursor.next(decoded) ? decoded : open.get(index - closed.size());
+            long start = Math.max(earliest, bar.start * 1_000);
+            earliest = start + 1;
+            if (index >= count - limit) {
+                Bar value = bar.toBar(start, scale);
+                bars.add(calculator == null ? value : calculator.annotate(value));
+            } else if (calculator != null) {
+                calculator.add(bar.toBar(start, scale));
             }
         }
-        for (int index = Math.max(0, skipped - closedSize()); index < openSize; index++) {
-            int at = index * WORDS;
-            listener.bar(
-                    open[at + START],
-                    open[at + OPEN],
-                    open[at + HIGH],
-                    open[at + LOW],
-                    open[at + CLOSE],
-                    open[at + VOLUME],
-                    open[at + TRADES]);
-        }
+        return bars;
     }
 
-    /** The close of the newest bar that starts before {@code time}, or {@code fallback} if there is none. */
-    public long closeBefore(long time, long fallback) {
-        for (int at = (openSize - 1) * WORDS; at >= 0; at -= WORDS) {
-            if (open[at + START] < time) {
-                return open[at + CLOSE];
+    /** The newest close of the bars that start before {@code time}, or {@code fallback} if there is none. */
+    final long closeBefore(long time, long fallback) {
+        for (MutableBar bar : open.reversed()) {
+            if (bar.start < time && bar.close != MutableBar.NO_PRICE) {
+                return bar.close;
             }
         }
-        if (closed == null) {
-            return fallback;
-        }
-        if (closed.size() > 0 && closed.newestStart() < time) {
+        if (closed.size() > 0 && closed.newestStart() < time && closed.newestClose() != MutableBar.NO_PRICE) {
             return closed.newestClose();
         }
         long before = fallback;
-        ClosedBars.Cursor bar = closed.cursor();
-        while (bar.next() && bar.start() < time) {
-            before = bar.close();
+        ClosedBars.Cursor cursor = closed.cursor();
+        MutableBar bar = new MutableBar();
+        while (cursor.next(bar) && bar.start < time) {
+            before = bar.close == MutableBar.NO_PRICE ? before : bar.close;
         }
         return before;
     }
 
-    private int closedSize() {
-        return closed == null ? 0 : closed.size();
-    }
-
-    private void merge(int at, long time, long price, long tickSize) {
-        long[] bar = open;
-        bar[at + HIGH] = Math.max(bar[at + HIGH], price);
-        bar[at + LOW] = Math.min(bar[at + LOW], price);
-        long volume = bar[at + VOLUME] + tickSize;
-        // InstrumentState checks the volume of the newest bars. Only a late tick of an older bar could exceed 2^63.
-        bar[at + VOLUME] = volume < 0 ? Long.MAX_VALUE : volume;
-        bar[at + TRADES]++;
-        long offset = time - bar[at + START];
-        long edges = bar[at + EDGES];
-        if (offset >= (edges & LOW_BITS)) {
-            bar[at + CLOSE] = price;
-            bar[at + EDGES] = (edges & ~LOW_BITS) | offset;
-        } else if (offset < edges >>> 32) {
-            bar[at + OPEN] = price;
-            bar[at + EDGES] = (offset << 32) | (edges & LOW_BITS);
+    /** Replaces the prices and totals of each kept bar, oldest first, and computes the indicators again. */
+    final void rewrite(UnaryOperator<Bar> change, Scale newScale) {
+        ClosedBars.Cursor cursor = closed.cursor();
+        closed = new ClosedBars();
+        if (indicators != null) {
+            indicators.rewind();
         }
-    }
-
-    /** Applies a late tick. Closed bars ended before any tick that can still arrive, so its bar is open or new. */
-    private void correct(long start, long time, long price, long tickSize) {
-        int index = openSize - 1;
-        while (index >= 0 && open[index * WORDS + START] > start) {
-            index--;
-        }
-        if (index >= 0 && open[index * WORDS + START] == start) {
-            merge(index * WORDS, time, price, tickSize);
-        } else if (index >= 0 || size() < capacity || closedSize() > 0) {
-            open(index + 1, start, time, price, tickSize);
-            newestAt = (openSize - 1) * WORDS;
-        }
-    }
-
-    /** Closes the bars that end at {@code until} or before. */
-    private void close(long until) {
-        int closing = newestEnd <= until ? openSize : 0;
-        while (closing + 1 < openSize && open[(closing + 1) * WORDS + START] <= until) {
-            closing++;
-        }
-        for (int at = 0; at < closing * WORDS; at += WORDS) {
-            append(
-                    open[at + START],
-                    open[at + OPEN],
-                    open[at + HIGH],
-                    open[at + LOW],
-                    open[at + CLOSE],
-                    open[at + VOLUME],
-                    open[at + TRADES]);
-        }
-        removeOpen(closing);
-    }
-
-    private void append(long start, long first, long high, long low, long last, long volume, long trades) {
-        ClosedBars bars = closed;
-        if (bars == null) {
-            bars = new ClosedBars(period.longestMillis());
-            closed = bars;
-        }
-        bars.add(start, first, high, low, last, volume, trades);
-    }
-
-    private void removeOpen(int count) {
-        openSize -= count;
-        System.arraycopy(open, count * WORDS, open, 0, openSize * WORDS);
-    }
-
-    /**
-     * Inserts a bar before the open bar at {@code index} and returns its offset. If the series is full, the oldest bar
-     * is dropped.
-     */
-    private int open(int index, long start, long time, long price, long tickSize) {
-        int target = index;
-        if (size() == capacity) {
-            if (closed != null && closed.size() > 0) {
-                closed.removeFirst();
-            } else {
-                removeOpen(1);
-                target--;
+        MutableBar bar = new MutableBar();
+        while (cursor.next(bar)) {
+            bar.set(change.apply(value(bar)), newScale);
+            closed.add(bar);
+            if (indicators != null) {
+                indicators.close(bar.toBar(bar.start * 1_000, newScale));
             }
         }
-        int at = target * WORDS;
-        if ((openSize + 1) * WORDS > open.length) {
-            open = Arrays.copyOf(open, open.length * 2);
-        }
-        System.arraycopy(open, at, open, at + WORDS, openSize * WORDS - at);
-        openSize++;
-        open[at + START] = start;
-        open[at + OPEN] = price;
-        open[at + HIGH] = price;
-        open[at + LOW] = price;
-        open[at + CLOSE] = price;
-        open[at + VOLUME] = tickSize;
-        open[at + TRADES] = 1;
-        open[at + EDGES] = ((time - start) << 32) | (time - start);
-        return at;
+        open.forEach(each -> each.set(change.apply(value(each)), newScale));
+        scale = newScale;
+        replaced();
     }
 
-    /** Writes the series. */
-    public void write(StateBytesWriter out) {
-        out.putInt(size());
-        out.putLong(newestStart);
-        out.putLong(newestEnd);
-        long[] words = new long[WORDS];
-        if (closed != null) {
-            ClosedBars.Cursor bar = closed.cursor();
-            while (bar.next()) {
-                words[START] = bar.start();
-                words[OPEN] = bar.open();
-                words[HIGH] = bar.high();
-                words[LOW] = bar.low();
-                words[CLOSE] = bar.close();
-                words[VOLUME] = bar.volume();
-                words[TRADES] = bar.trades();
-                words[EDGES] = CLOSED;
-                out.putLongs(words, 0, WORDS);
-            }
+    /** Makes the indicators start with the oldest kept bar at the next {@link #rewrite}. */
+    final void forgetEvicted() {
+        if (indicators != null) {
+            indicators.forgetEvicted();
         }
-        out.putLongs(open, 0, openSize * WORDS);
     }
 
-    /** Restores a series that was written with the same capacity. */
-    public void read(StateBytesReader in) {
-        int size = in.getInt();
-        newestStart = in.getLong();
-        newestEnd = in.getLong();
-        openSize = 0;
-        closed = null;
-        for (int index = 0; index < size; index++) {
-            long[] bar = in.getLongs(WORDS, WORDS);
-            if (bar[EDGES] == CLOSED) {
-                append(bar[START], bar[OPEN], bar[HIGH], bar[LOW], bar[CLOSE], bar[VOLUME], bar[TRADES]);
-                continue;
-            }
-            if ((openSize + 1) * WORDS > open.length) {
-                open = Arrays.copyOf(open, open.length * 2);
-            }
-            System.arraycopy(bar, 0, open, openSize * WORDS, WORDS);
-            openSize++;
+    private Bar value(MutableBar bar) {
+        return bar.toBar(bar.start * 1_000, scale);
+    }
+
+    final void write(StateBytesWriter out) {
+        out.putLong(keptFrom);
+        closed.write(out);
+        out.putInt(open.size());
+        open.forEach(bar -> bar.write(out));
+        if (indicators != null) {
+            indicators.write(out);
         }
-        newestAt = Math.max(0, openSize - 1) * WORDS;
+    }
+
+    /** Restores a series that was written under the same rules and with this scale. */
+    final void read(StateBytesReader in, Scale written) {
+        scale = written;
+        keptFrom = in.getLong();
+        closed.read(in);
+        open.clear();
+        for (int left = in.getInt(); left > 0; left--) {
+            open.add(new MutableBar());
+            open.getLast().read(in);
+        }
+        if (indicators != null) {
+            indicators.read(in);
+        }
+        replaced();
     }
 }

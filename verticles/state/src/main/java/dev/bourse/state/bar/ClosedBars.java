@@ -1,137 +1,137 @@
 package dev.bourse.state.bar;
 
+import dev.bourse.state.snapshot.StateBytesReader;
+import dev.bourse.state.snapshot.StateBytesWriter;
+
 /**
- * Bars that no tick can change any more, from oldest to newest. A bar is stored as differences from the previous one,
- * in as few bytes as each number needs. This takes about 5 bytes for a bar of one tick, and about 10 for a bar of many.
- * Used by one thread.
+ * Bars to which no tick is added any more, from oldest to newest. Each of a bar's 16 numbers is stored as its
+ * difference from a likely value, in as few bytes as it needs. Two bytes mark the differences that are not 0.
+ * Differences may overflow, because reading reverses that. Used by one thread.
  */
 final class ClosedBars {
-    /** One byte of marks and seven numbers of at most ten bytes. */
-    private static final int LONGEST = 1 + 7 * 10;
+    private static final int MARK_BYTES = 2;
+    private static final int LONGEST_NUMBER = 10;
+    private static final byte[] NO_BYTES = {};
 
-    private static final int NEXT_INTERVAL = 1;
-    private static final int CLOSE_IS_OPEN = 2;
-    private static final int NO_HIGHER = 4;
-    private static final int NO_LOWER = 8;
-    private static final int ONE_TRADE = 16;
-
-    private final long usualMillis;
-    private byte[] bytes = new byte[LONGEST];
-    private int from;
+    private byte[] bytes = NO_BYTES;
     private int until;
     private int size;
-    /** Start and close of the bar before the oldest one, from which the oldest one's differences are computed. */
-    private long baseStart;
-
-    private long baseClose;
+    private final Cursor oldest = new Cursor();
     private long newestStart;
+    private long newestEnd;
     private long newestClose;
-
-    /** Creates an empty series. {@code usualMillis} is the usual time between the starts of two bars. */
-    ClosedBars(long usualMillis) {
-        this.usualMillis = usualMillis;
-    }
+    /** The marks of the bar that is being added, the latest in the lowest bit. */
+    private int newMarks;
 
     int size() {
         return size;
     }
 
-    /** Start of the newest bar. Only valid if there is one. */
+    /** Start of the bar that was added last, 0 if there was none. */
     long newestStart() {
         return newestStart;
     }
 
-    /** Close of the newest bar. Only valid if there is one. */
+    /** End of the bar that was added last, 0 if there was none. */
+    long newestEnd() {
+        return newestEnd;
+    }
+
+    /** Close of the bar that was added last, 0 if there was none. */
     long newestClose() {
         return newestClose;
     }
 
-    void clear() {
-        from = 0;
-        until = 0;
-        size = 0;
-        baseStart = 0;
-        baseClose = 0;
-        newestStart = 0;
-        newestClose = 0;
-    }
-
     /** Adds a bar that is newer than all others. */
-    void add(long start, long open, long high, long low, long close, long volume, long trades) {
+    void add(MutableBar bar) {
         makeRoom();
-        int head = until++;
-        int marks = 0;
-        long late = start - newestStart - usualMillis;
-        if (late == 0) {
-            marks |= NEXT_INTERVAL;
-        } else {
-            putSigned(late);
-        }
-        putSigned(open - newestClose);
-        if (close == open) {
-            marks |= CLOSE_IS_OPEN;
-        } else {
-            putSigned(close - open);
-        }
-        long top = Math.max(open, close);
-        if (high == top) {
-            marks |= NO_HIGHER;
-        } else {
-            put(high - top);
-        }
-        long bottom = Math.min(open, close);
-        if (low == bottom) {
-            marks |= NO_LOWER;
-        } else {
-            put(bottom - low);
-        }
-        put(volume);
-        if (trades == 1) {
-            marks |= ONE_TRADE;
-        } else {
-            put(trades);
-        }
-        bytes[head] = (byte) marks;
-        newestStart = start;
-        newestClose = close;
+        int head = until - oldest.at;
+        until += MARK_BYTES;
+        put(bar.start - newestEnd);
+        put(bar.end - bar.start - (newestEnd - newestStart));
+        put(bar.open - newestClose);
+        put(bar.close - bar.open);
+        put(bar.high - Math.max(bar.open, bar.close));
+        put(bar.low - Math.min(bar.open, bar.close));
+        put(bar.trades - 1);
+        put(bar.volume);
+        put(bar.volumeUpper);
+        put(bar.bought);
+        put(bar.boughtUpper);
+        put(bar.sold);
+        put(bar.soldUpper);
+        put(bar.turnover - bar.close * bar.volume);
+        put(bar.turnoverUpper - Math.multiplyHigh(bar.close, bar.volume));
+        put(bar.turnoverOverflows);
+        bytes[oldest.at + head] = (byte) (newMarks >> Byte.SIZE);
+        bytes[oldest.at + head + 1] = (byte) newMarks;
+        newestStart = bar.start;
+        newestEnd = bar.end;
+        newestClose = bar.close;
         size++;
     }
 
-    /** Drops the oldest bar. */
-    void removeFirst() {
-        Cursor oldest = new Cursor();
-        oldest.next();
-        from = oldest.at;
-        baseStart = oldest.start;
-        baseClose = oldest.close;
+    /** Moves the oldest bar into {@code target}. */
+    void removeFirst(MutableBar target) {
+        oldest.next(target);
         size--;
     }
 
     /** A cursor before the oldest bar. */
     Cursor cursor() {
-        return new Cursor();
+        Cursor cursor = new Cursor();
+        cursor.at = oldest.at;
+        cursor.start = oldest.start;
+        cursor.end = oldest.end;
+        cursor.close = oldest.close;
+        return cursor;
     }
 
+    void write(StateBytesWriter out) {
+        out.putInt(size);
+        out.putAll(oldest.start, oldest.end, oldest.close, newestStart, newestEnd, newestClose);
+        out.putBytes(bytes, oldest.at, until - oldest.at);
+    }
+
+    void read(StateBytesReader in) {
+        size = in.getInt();
+        oldest.start = in.getLong();
+        oldest.end = in.getLong();
+        oldest.close = in.getLong();
+        newestStart = in.getLong();
+        newestEnd = in.getLong();
+        newestClose = in.getLong();
+        bytes = in.getBytes();
+        oldest.at = 0;
+        until = bytes.length;
+    }
+
+    /** Makes room for one number. */
     private void makeRoom() {
-        if (until + LONGEST <= bytes.length) {
+        if (until + LONGEST_NUMBER <= bytes.length) {
             return;
         }
-        int used = until - from;
+        int used = until - oldest.at;
         // Moves the bytes to the front only if that frees at least a tenth of the array.
-        boolean enough = from >= Math.max(LONGEST, bytes.length / 10);
-        byte[] target = enough ? bytes : new byte[used + used / 4 + 2 * LONGEST];
-        System.arraycopy(bytes, from, target, 0, used);
+        boolean enough = oldest.at >= Math.max(LONGEST_NUMBER, bytes.length / 10);
+        byte[] target = enough ? bytes : new byte[used + used / 4 + 8 * LONGEST_NUMBER];
+        System.arraycopy(bytes, oldest.at, target, 0, used);
         bytes = target;
-        from = 0;
+        oldest.at = 0;
         until = used;
     }
 
-    private void putSigned(long value) {
-        put((value << 1) ^ (value >> 63));
+    private void put(long difference) {
+        newMarks <<= 1;
+        if (difference != 0) {
+            newMarks |= 1;
+            putUnsigned((difference << 1) ^ (difference >> 63));
+        }
     }
 
     /** Writes seven bits per byte, the lowest first. All bytes except the last have the top bit set. */
-    private void put(long value) {
+    private void putUnsigned(long value) {
+        makeRoom();
         long rest = value;
         while ((rest & ~0x7fL) != 0) {
             bytes[until++] = (byte) (rest | 0x80);
@@ -140,69 +140,52 @@ final class ClosedBars {
         bytes[until++] = (byte) rest;
     }
 
-    /** Iterates over the bars from oldest to newest. Invalid after a bar was added or dropped. */
+    /** Iterates over the bars from oldest to newest. Invalid after a bar was added. */
     final class Cursor {
-        private int at = from;
-        private int seen;
-        private long start = baseStart;
-        private long open;
-        private long high;
-        private long low;
-        private long close = baseClose;
-        private long volume;
-        private long trades;
+        private int at;
+        /** The remaining marks of the bar that is being read, the next in the highest bit. */
+        private int marks;
 
-        /** Moves to the next bar. Returns false after the newest one. */
-        boolean next() {
-            if (seen == size) {
+        private long start;
+        private long end;
+        private long close;
+
+        /** Reads the next bar into {@code bar}. Returns false after the newest one. */
+        boolean next(MutableBar bar) {
+            if (at == until) {
                 return false;
             }
-            seen++;
-            int marks = bytes[at++];
-            start += usualMillis + ((marks & NEXT_INTERVAL) != 0 ? 0 : getSigned());
-            open = close + getSigned();
-            close = open + ((marks & CLOSE_IS_OPEN) != 0 ? 0 : getSigned());
-            high = Math.max(open, close) + ((marks & NO_HIGHER) != 0 ? 0 : get());
-            low = Math.min(open, close) - ((marks & NO_LOWER) != 0 ? 0 : get());
-            volume = get();
-            trades = (marks & ONE_TRADE) != 0 ? 1 : get();
+            marks = (bytes[at] << 24) | ((bytes[at + 1] & 0xff) << 16);
+            at += MARK_BYTES;
+            bar.start = end + get();
+            bar.end = bar.start + (end - start) + get();
+            bar.open = close + get();
+            bar.close = bar.open + get();
+            bar.high = Math.max(bar.open, bar.close) + get();
+            bar.low = Math.min(bar.open, bar.close) + get();
+            bar.trades = 1 + get();
+            bar.volume = get();
+            bar.volumeUpper = get();
+            bar.bought = get();
+            bar.boughtUpper = get();
+            bar.sold = get();
+            bar.soldUpper = get();
+            bar.turnover = bar.close * bar.volume + get();
+            bar.turnoverUpper = Math.multiplyHigh(bar.close, bar.volume) + get();
+            bar.turnoverOverflows = get();
+            start = bar.start;
+            end = bar.end;
+            close = bar.close;
             return true;
         }
 
-        long start() {
-            return start;
-        }
-
-        long open() {
-            return open;
-        }
-
-        long high() {
-            return high;
-        }
-
-        long low() {
-            return low;
-        }
-
-        long close() {
-            return close;
-        }
-
-        long volume() {
-            return volume;
-        }
-
-        long trades() {
-            return trades;
-        }
-
-        private long getSigned() {
-            long value = get();
+        private long get() {
+            long value = marks < 0 ? getUnsigned() : 0;
+            marks <<= 1;
             return (value >>> 1) ^ -(value & 1);
         }
 
-        private long get() {
+        private long getUnsigned() {
             long value = 0;
             for (int shift = 0; ; shift += 7) {
                 byte next = bytes[at++];

@@ -1,44 +1,62 @@
 package dev.bourse.state.bar;
 
+import dev.bourse.shared.bar.BarSize;
 import dev.bourse.shared.calendar.Interval;
 import dev.bourse.shared.calendar.TradingCalendar;
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
- * Finds the interval of a period that contains a time. Intervals up to an hour follow the clock of the market's time
- * zone and never span a clock change. Days, weeks and months are those of the trading calendar. The last interval is
- * cached, so a further call for a time in it costs a comparison. Times are milliseconds since 1970. Used by one thread.
+ * Finds the {@link BarSize#interval} of a time. The last interval of each size is cached, because all instruments ask
+ * for the same one. Times are milliseconds since 1970. Used by one thread.
  */
 public final class MarketCalendar {
     private final TradingCalendar calendar;
-    private final long[] starts = new long[BarPeriod.COUNT];
-    private final long[] ends = new long[BarPeriod.COUNT];
+    private final Map<BarSize, Intervals> cache = new HashMap<>();
 
     /** The intervals of a market with this calendar. */
     public MarketCalendar(TradingCalendar calendar) {
         this.calendar = calendar;
-        Arrays.fill(starts, Long.MAX_VALUE);
-        Arrays.fill(ends, Long.MIN_VALUE);
     }
 
-    /** The start of the interval that contains {@code time}. After this call, {@link #end} returns its end. */
-    public long start(BarPeriod period, long time) {
-        int index = period.ordinal();
-        if (time < starts[index] || time >= ends[index]) {
-            locate(period, time);
+    /** The intervals of one size. */
+    public Intervals of(BarSize size) {
+        Intervals intervals = cache.get(size);
+        if (intervals == null) {
+            intervals = new Intervals(size);
+            cache.put(size, intervals);
         }
-        return starts[index];
+        return intervals;
     }
 
-    /** The first millisecond after the interval that {@link #start} found last. */
-    public long end(BarPeriod period) {
-        return ends[period.ordinal()];
+    TradingCalendar trading() {
+        return calendar;
     }
 
-    private void locate(BarPeriod period, long time) {
-        Interval found = period.period().interval(calendar, Instant.ofEpochMilli(time));
-        starts[period.ordinal()] = found.start().toEpochMilli();
-        ends[period.ordinal()] = found.end().toEpochMilli();
+    /** See {@link #of}. */
+    public final class Intervals {
+        private final BarSize size;
+        private long start = Long.MAX_VALUE;
+        private long end = Long.MIN_VALUE;
+
+        private Intervals(BarSize size) {
+            this.size = size;
+        }
+
+        /** The start of the interval for a time. After this call, {@link #end} returns its end. */
+        public long start(long time) {
+            if (time < start || time >= end) {
+                Interval found = size.interval(calendar, Instant.ofEpochMilli(time));
+                start = found.start().toEpochMilli();
+                end = found.end().toEpochMilli();
+            }
+            return start;
+        }
+
+        /** The first millisecond after the interval that {@link #start} found last. */
+        public long end() {
+            return end;
+        }
     }
 }

@@ -2,7 +2,6 @@ package dev.bourse.state.index;
 
 import dev.bourse.shared.message.StateField;
 import dev.bourse.state.arithmetic.WideDivision;
-import dev.bourse.state.bar.BarPeriod;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.partition.StatePartition;
 
@@ -34,7 +33,7 @@ public record IndexPartial(int partition, long minuteEnd, long returns, int coun
 
     private static void add(InstrumentState state, long minuteEnd, long[] sums) {
         long open = state.sessionOpenAt(minuteEnd - 1);
-        long last = state.bars(BarPeriod.MINUTE).closeBefore(minuteEnd, StateField.ABSENT);
+        long last = state.bars().closeBefore(minuteEnd, StateField.ABSENT);
         if (open != StateField.ABSENT && last != StateField.ABSENT) {
             sums[0] += returnSince(open, last);
             sums[1]++;

@@ -2,10 +2,10 @@ package dev.bourse.state.instrument;
 
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.LookbackField;
+import dev.bourse.shared.message.Scale;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.TickFlags;
-import dev.bourse.state.bar.BarPeriod;
-import dev.bourse.state.bar.BarSeries;
+import dev.bourse.state.bar.InstrumentBars;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;
@@ -19,8 +19,6 @@ public final class InstrumentState {
     /** The year 10000. */
     private static final long END_OF_TIME = 253_402_300_800_000L;
 
-    private static final BarPeriod[] PERIODS = BarPeriod.values();
-
     private final Instrument instrument;
     private final MarketCalendar calendar;
     private final long latenessMillis;
@@ -29,7 +27,7 @@ public final class InstrumentState {
     private final ExponentialAverage shortAverage;
     private final ExponentialAverage longAverage;
     private final Lookback[] lookbacks;
-    private final BarSeries[] bars;
+    private final InstrumentBars bars;
     private final Session session = new Session();
     private long sequence;
     private long epoch;
@@ -51,11 +49,7 @@ public final class InstrumentState {
         this.shortAverage = new ExponentialAverage(rules.shortTicks());
         this.longAverage = new ExponentialAverage(rules.longTicks());
         this.lookbacks = rules.lookbacks().stream().map(Lookback::new).toArray(Lookback[]::new);
-        this.bars = new BarSeries[PERIODS.length];
-        for (BarPeriod period : PERIODS) {
-            bars[period.ordinal()] =
-                    new BarSeries(period, rules.barsKept().getOrDefault(period, period.barsKept()), latenessMillis);
-        }
+        this.bars = new InstrumentBars(instrument, rules.bars(), calendar, latenessMillis);
     }
 
     public Instrument instrument() {
@@ -87,8 +81,8 @@ public final class InstrumentState {
         return missing;
     }
 
-    public BarSeries bars(BarPeriod period) {
-        return bars[period.ordinal()];
+    public InstrumentBars bars() {
+        return bars;
     }
 
     /**
@@ -115,9 +109,7 @@ public final class InstrumentState {
         }
         appliedSequence = tickSequence;
         appliedTime = time;
-        for (BarSeries series : bars) {
-            series.add(calendar, time, price, tickSize);
-        }
+        bars.add(time, price, tickSize, flags);
         session.add(calendar, time, price, tickSize);
         for (WindowAverage window : windows) {
             window.add(time, price);
@@ -131,7 +123,7 @@ public final class InstrumentState {
         return TickOutcome.CORRECTED;
     }
 
-    /** Checks the values, and that no volume exceeds 2^63. The volumes of month, week and session bound all others. */
+    /** Checks the values, and that the volume of the session stays below 2^63. */
     private boolean isValid(long time, long price, long tickSize) {
         return time >= 0
                 && time < END_OF_TIME
@@ -139,9 +131,7 @@ public final class InstrumentState {
                 && price <= Instrument.MAX_PRICE
                 && tickSize >= 0
                 && tickSize <= Instrument.MAX_SIZE
-                && session.hasRoom(tickSize)
-                && bars[BarPeriod.MONTH.ordinal()].newestVolume() <= Long.MAX_VALUE - tickSize
-                && bars[BarPeriod.WEEK.ordinal()].newestVolume() <= Long.MAX_VALUE - tickSize;
+                && session.hasRoom(tickSize);
     }
 
     private void append(long tickSequence, long time, long price, long tickSize) {
@@ -197,6 +187,7 @@ public final class InstrumentState {
             lookback.write(ticks, record, column);
             column += LookbackField.COUNT;
         }
+        bars.write(record, column);
     }
 
     /** Passes the newest {@code limit} ticks to the listener, in the order of their times. */
@@ -230,9 +221,7 @@ public final class InstrumentState {
         }
         shortAverage.write(out);
         longAverage.write(out);
-        for (BarSeries series : bars) {
-            series.write(out);
-        }
+        bars.write(out);
         session.write(out);
     }
 
@@ -250,9 +239,7 @@ public final class InstrumentState {
         }
         shortAverage.read(in);
         longAverage.read(in);
-        for (BarSeries series : bars) {
-            series.read(in);
-        }
+        bars.read(in, Scale.of(instrument));
         session.read(in);
         for (Lookback lookback : lookbacks) {
             if (ticks.size() > 0) {

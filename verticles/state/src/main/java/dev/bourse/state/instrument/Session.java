@@ -1,8 +1,8 @@
 package dev.bourse.state.instrument;
 
+import dev.bourse.shared.bar.BarSize;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.state.arithmetic.WideSum;
-import dev.bourse.state.bar.BarPeriod;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;
@@ -49,8 +49,9 @@ final class Session {
         previousStart = start;
         previousEnd = end;
         previousOpen = open;
-        start = calendar.start(BarPeriod.DAY, time);
-        end = calendar.end(BarPeriod.DAY);
+        MarketCalendar.Intervals days = calendar.of(BarSize.DAY);
+        start = days.start(time);
+        end = days.end();
         open = price;
         openTime = time;
         high = price;

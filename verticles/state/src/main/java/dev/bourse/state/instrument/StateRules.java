@@ -2,12 +2,9 @@ package dev.bourse.state.instrument;
 
 import dev.bourse.shared.calendar.TradingCalendar;
 import dev.bourse.shared.message.StateLayout;
-import dev.bourse.state.bar.BarPeriod;
+import dev.bourse.state.bar.BarRules;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Defines how states are computed. The same rules and the same ticks give the same state.
@@ -20,7 +17,7 @@ import java.util.Map;
  * @param windowBuckets buckets of each sliding window, 6 to 600 and a divisor of 60,000. The resolution of a window is
  *     its length divided by this number.
  * @param calendar defines the start of days, weeks and months. A session is a day.
- * @param barsKept for each period, the number of bars that an instrument keeps, up to 16,000,000
+ * @param bars the bars and indicators of each instrument
  */
 public record StateRules(
         int ticks,
@@ -30,16 +27,15 @@ public record StateRules(
         int longTicks,
         int windowBuckets,
         TradingCalendar calendar,
-        Map<BarPeriod, Integer> barsKept) {
+        BarRules bars) {
 
     /** The defaults: 256 ticks, lookback 20, 5 s of lateness, averages of 12 and 26 ticks, 60 buckets, days in UTC. */
     public static final StateRules DEFAULT = new StateRules(
-            256, List.of(20), 5_000, 12, 26, 60, TradingCalendar.of(TradingCalendar.CONTINUOUS), defaultBars());
+            256, List.of(20), 5_000, 12, 26, 60, TradingCalendar.of(TradingCalendar.CONTINUOUS), BarRules.DEFAULT);
 
     /** @throws IllegalArgumentException with every invalid value and what is allowed */
     public StateRules {
         lookbacks = List.copyOf(lookbacks);
-        barsKept = Collections.unmodifiableMap(new EnumMap<>(barsKept));
         List<String> faults = new ArrayList<>();
         check(faults, "ticks", ticks, 2, 65_536);
         check(faults, "lateness", latenessMillis, 0, 3_600_000);
@@ -48,11 +44,6 @@ public record StateRules(
         check(faults, "window.buckets", windowBuckets, 6, 600);
         if (windowBuckets > 0 && 60_000 % windowBuckets != 0) {
             faults.add("window.buckets: '" + windowBuckets + "' is not allowed; allowed is a divisor of 60000");
-        }
-        for (BarPeriod period : BarPeriod.values()) {
-            int kept = barsKept.getOrDefault(period, 0);
-            long needed = latenessMillis / period.longestMillis() + 2;
-            check(faults, "bars." + period.word(), kept, needed, 16_000_000);
         }
         try {
             new StateLayout(lookbacks);
@@ -72,29 +63,17 @@ public record StateRules(
 
     /** The columns of states under these rules. */
     public StateLayout layout() {
-        return new StateLayout(lookbacks);
+        return new StateLayout(lookbacks, bars.indicators());
     }
 
-    /** These rules with {@code bars} bars kept for every period. */
-    public StateRules keeping(int bars) {
-        Map<BarPeriod, Integer> kept = new EnumMap<>(BarPeriod.class);
-        for (BarPeriod period : BarPeriod.values()) {
-            kept.put(period, bars);
-        }
-        return new StateRules(ticks, lookbacks, latenessMillis, shortTicks, longTicks, windowBuckets, calendar, kept);
+    /** These rules with other bars and indicators. */
+    public StateRules with(BarRules others) {
+        return new StateRules(ticks, lookbacks, latenessMillis, shortTicks, longTicks, windowBuckets, calendar, others);
     }
 
     /** A text that is equal for equal rules. Saved states contain it. */
     public String fingerprint() {
         return toString();
-    }
-
-    private static Map<BarPeriod, Integer> defaultBars() {
-        Map<BarPeriod, Integer> kept = new EnumMap<>(BarPeriod.class);
-        for (BarPeriod period : BarPeriod.values()) {
-            kept.put(period, period.barsKept());
-        }
-        return kept;
     }
 
     private static void check(List<String> faults, String field, long value, long least, long most) {

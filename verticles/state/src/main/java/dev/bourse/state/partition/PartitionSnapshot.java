@@ -14,7 +14,7 @@ import java.util.List;
  */
 public final class PartitionSnapshot {
     /** The version that this code writes, and the only one that it reads. */
-    public static final int VERSION = 1;
+    public static final int VERSION = 2;
 
     private static final int MAGIC = 0x424f5354;
 

@@ -44,11 +44,16 @@ public final class StateBytesReader {
 
     /** A text that {@link StateBytesWriter#putText} wrote. */
     public String getText() {
+        return new String(getBytes(), StandardCharsets.UTF_8);
+    }
+
+    /** Bytes that {@link StateBytesWriter#putBytes} wrote. */
+    public byte[] getBytes() {
         int length = getInt();
         check(length);
-        byte[] utf8 = new byte[length];
-        bytes.get(utf8);
-        return new String(utf8, StandardCharsets.UTF_8);
+        byte[] values = new byte[length];
+        bytes.get(values);
+        return values;
     }
 
     /** @throws IllegalArgumentException unless everything has been read */

@@ -25,11 +25,23 @@ public final class StateBytesWriter {
         bytes.position(bytes.position() + count * Long.BYTES);
     }
 
+    /** Writes 64-bit numbers. */
+    public void putAll(long... values) {
+        for (long value : values) {
+            putLong(value);
+        }
+    }
+
+    /** Writes {@code count} bytes of the array from {@code from} on, after their number. */
+    public void putBytes(byte[] values, int from, int count) {
+        putInt(count);
+        room(count).put(values, from, count);
+    }
+
     /** Writes a text in UTF-8 after its length. */
     public void putText(String text) {
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-        putInt(utf8.length);
-        room(utf8.length).put(utf8);
+        putBytes(utf8, 0, utf8.length);
     }
 
     /** The number of written bytes. */

@@ -2,20 +2,23 @@ package dev.bourse.state.instrument;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.bar.BarSize;
 import dev.bourse.shared.calendar.TradingCalendar;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.TickFlags;
-import dev.bourse.state.bar.BarPeriod;
+import dev.bourse.state.bar.BarRules;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -46,8 +49,8 @@ class InstrumentStateTest {
                 assertThat(record(state, rules)).as("tick %d %s", number, tick).isEqualTo(reference.record());
             }
         }
-        for (BarPeriod period : BarPeriod.values()) {
-            assertThat(bars(state, period)).as(period.word()).isEqualTo(reference.bars(period));
+        for (BarSize period : rules.bars().kept().keySet()) {
+            assertThat(bars(state, period)).as(period.toString()).isEqualTo(reference.bars(period));
         }
     }
 
@@ -71,7 +74,7 @@ class InstrumentStateTest {
             assertThat(apply(restored, tick)).isEqualTo(apply(original, tick));
             assertThat(record(restored, rules)).isEqualTo(record(original, rules));
         }
-        for (BarPeriod period : BarPeriod.values()) {
+        for (BarSize period : rules.bars().kept().keySet()) {
             assertThat(bars(restored, period)).isEqualTo(bars(original, period));
         }
     }
@@ -140,10 +143,9 @@ class InstrumentStateTest {
     }
 
     private static StateRules rules(Random random) {
-        Map<BarPeriod, Integer> kept = new EnumMap<>(BarPeriod.class);
-        for (BarPeriod period : BarPeriod.values()) {
-            kept.put(period, 4 + random.nextInt(20));
-        }
+        BarRules kept = BarRules.DEFAULT.plus(BarRules.DEFAULT.kept().keySet().stream()
+                .map(size -> size + ":" + (4 + random.nextInt(20)))
+                .toList());
         return new StateRules(
                 2_000, // more than all ticks, so that no late tick is too old for the ring
                 List.of(2, 3 + random.nextInt(30)),
@@ -187,13 +189,23 @@ class InstrumentStateTest {
         return record;
     }
 
-    private static Map<Long, List<Long>> bars(InstrumentState state, BarPeriod period) {
+    private static Map<Long, List<Long>> bars(InstrumentState state, BarSize period) {
         Map<Long, List<Long>> bars = new TreeMap<>();
-        state.bars(period)
-                .forEach(
-                        Integer.MAX_VALUE,
-                        (start, open, high, low, close, volume, trades) ->
-                                bars.put(start, List.of(open, high, low, close, volume, trades)));
+        for (Bar bar : state.bars().newest(period, Integer.MAX_VALUE).orElseThrow()) {
+            Bar.Prices prices = bar.prices().orElseThrow();
+            BigDecimal trades = BigDecimal.valueOf(bar.totals().trades());
+            bars.put(
+                    bar.start() / 1_000,
+                    Stream.of(
+                                    prices.open(),
+                                    prices.high(),
+                                    prices.low(),
+                                    prices.close(),
+                                    bar.totals().volume(),
+                                    trades)
+                            .map(value -> value.unscaledValue().longValueExact())
+                            .toList());
+        }
         return bars;
     }
 }

@@ -1,5 +1,6 @@
 package dev.bourse.state.instrument;
 
+import dev.bourse.shared.bar.BarSize;
 import dev.bourse.shared.message.LookbackField;
 import dev.bourse.shared.message.StateField;
 import java.math.BigDecimal;
@@ -89,11 +90,11 @@ final class ReferenceState {
      * The newest bars of a period, as many as the rules keep. Maps the start to open, high, low, close, volume and
      * trades.
      */
-    Map<Long, List<Long>> bars(dev.bourse.state.bar.BarPeriod period) {
+    Map<Long, List<Long>> bars(BarSize period) {
         TreeMap<Long, List<Tick>> byStart = new TreeMap<>();
         ticks.forEach(tick -> byStart.computeIfAbsent(start(period, tick.time()), s -> new ArrayList<>())
                 .add(tick));
-        while (byStart.size() > rules.barsKept().getOrDefault(period, 0)) {
+        while (byStart.size() > rules.bars().kept().getOrDefault(period, 0)) {
             byStart.pollFirstEntry();
         }
         Map<Long, List<Long>> bars = new TreeMap<>();
@@ -112,9 +113,9 @@ final class ReferenceState {
         return bars;
     }
 
-    private long start(dev.bourse.state.bar.BarPeriod period, long time) {
+    private long start(BarSize period, long time) {
         ZonedDateTime at = Instant.ofEpochMilli(time).atZone(rules.calendar().zone());
-        ZonedDateTime start = switch (period.word()) {
+        ZonedDateTime start = switch (period.toString()) {
             case "1m" -> at.truncatedTo(ChronoUnit.MINUTES);
             case "5m" -> at.truncatedTo(ChronoUnit.MINUTES).minusMinutes(at.getMinute() % 5);
             case "1h" -> at.truncatedTo(ChronoUnit.HOURS);

@@ -11,6 +11,7 @@ import dev.bourse.shared.message.TickBatch;
 import dev.bourse.shared.message.TickBatchBuilder;
 import dev.bourse.shared.message.TickFlags;
 import dev.bourse.shared.partition.Partitions;
+import dev.bourse.state.bar.BarRules;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.instrument.TickOutcome;
 import java.lang.management.ManagementFactory;
@@ -59,7 +60,8 @@ class StatePartitionTest {
         original.apply(batch(ticks(100, 5), 1));
         byte[] bytes = PartitionSnapshot.write(original);
 
-        StatePartition otherRules = new StatePartition(0, new Partitions(1), RULES.keeping(9));
+        StatePartition otherRules =
+                new StatePartition(0, new Partitions(1), RULES.with(BarRules.DEFAULT.plus(List.of("9t"))));
         assertThatThrownBy(() -> PartitionSnapshot.restore(bytes, otherRules))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("the saved state has rules");

@@ -1,11 +1,14 @@
 package dev.bourse.web.bridge;
 
-import dev.bourse.shared.calendar.Period;
+import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.indicator.Indicator;
 import dev.bourse.web.market.RowQuery;
 import dev.bourse.web.market.Sort;
 import dev.bourse.web.view.PageView;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -44,11 +47,19 @@ final class ViewRequest {
         if (chart == null) {
             return null;
         }
-        String word = text(chart, "period", "chart.period");
-        Period period = Period.ofWord(word)
-                .filter(Period.OF_ANALYSIS::contains)
-                .orElseThrow(() -> invalid("chart.period", word, "one of 1m, 5m, 1h, 1d, 1w, 1mo"));
-        return new PageView.ChartView(text(chart, "symbol", "chart.symbol"), period);
+        return new PageView.ChartView(
+                text(chart, "symbol", "chart.symbol"),
+                parse(chart, "period", BarSize::parse),
+                chart.containsKey("indicators") ? parse(chart, "indicators", Indicator::parseAll) : List.of());
+    }
+
+    private static <T> T parse(JsonObject chart, String name, Function<String, T> parser) {
+        String text = text(chart, name, "chart." + name);
+        try {
+            return parser.apply(text);
+        } catch (IllegalArgumentException invalid) {
+            throw new IllegalArgumentException("chart." + name + ": " + invalid.getMessage(), invalid);
+        }
     }
 
     private static @Nullable JsonObject object(JsonObject in, String name, String field) {

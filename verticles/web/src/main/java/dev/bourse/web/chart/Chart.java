@@ -1,24 +1,30 @@
 package dev.bourse.web.chart;
 
-import dev.bourse.shared.calendar.Period;
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.indicator.Indicator;
+import dev.bourse.shared.indicator.IndicatorCalculator;
 import dev.bourse.shared.instrument.Instrument;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /**
- * The newest bars of one instrument and period. Each change gets the next <em>version</em> of the chart. A client that
- * remembers the version of its last frame gets only the bars that changed since then.
+ * The newest bars of one instrument and period, with indicators. Each change gets the next <em>version</em> of the
+ * chart. A client that remembers the version of its last frame gets only the bars that changed since then.
  */
 public final class Chart {
     /** Maximum number of bars. */
     public static final int BARS = 300;
 
-    /** Longs in a bar: start, open, high, low, close, volume, trades. */
-    public static final int STRIDE = 7;
-
     private final Instrument instrument;
-    private final Period period;
-    private long[] bars = new long[0];
-    private long[] versions = new long[0];
+    private final BarSize period;
+    private final List<Indicator> indicators;
+    private final List<Entry> entries = new ArrayList<>();
+    /** Has seen the bars before the oldest entry. */
+    private IndicatorCalculator earlier;
+
+    private Optional<String> rejection = Optional.empty();
     private long version = -1;
     int users;
     boolean requestPending;
@@ -27,16 +33,20 @@ public final class Chart {
     long requestedAtMillis = Long.MIN_VALUE / 2;
     long seenRow = -1;
 
-    Chart(Instrument instrument, Period period) {
+    private record Entry(Bar bar, long version) {}
+
+    Chart(Instrument instrument, BarSize period, List<Indicator> indicators) {
         this.instrument = instrument;
         this.period = period;
+        this.indicators = indicators;
+        this.earlier = new IndicatorCalculator(indicators);
     }
 
     public Instrument instrument() {
         return instrument;
     }
 
-    public Period period() {
+    public BarSize period() {
         return period;
     }
 
@@ -45,62 +55,79 @@ public final class Chart {
         return version;
     }
 
-    /** The number of bars. */
-    public int size() {
-        return versions.length;
+    public List<Indicator> indicators() {
+        return indicators;
     }
 
-    /** The version of the last change of a bar. Bar 0 is the oldest. */
-    public long version(int bar) {
-        return versions[bar];
+    /** The reason why the owner has no bars of this period. */
+    public Optional<String> rejection() {
+        return rejection;
     }
 
-    /** One of the {@link #STRIDE} values of a bar, in the instrument's units. */
-    public long value(int bar, int column) {
-        return bars[bar * STRIDE + column];
+    /** The bars that changed after a version, oldest first. */
+    public List<Bar> changedAfter(long seen) {
+        return entries.stream()
+                .filter(entry -> entry.version > seen)
+                .map(Entry::bar)
+                .toList();
     }
 
-    private long start(int bar) {
-        return bars[bar * STRIDE];
+    /** Whether the indicators start again with these bars, and so need earlier ones. */
+    public boolean needsWarmUp(List<Bar> newest) {
+        return !indicators.isEmpty() && !isContinuedBy(newest);
     }
 
-    /**
-     * Merges the newest bars of the owner, oldest first.
-     *
-     * @return false if bars may be missing between the known bars and these
-     */
-    boolean merge(long[] newest) {
-        int count = newest.length / STRIDE;
-        boolean gap = size() > 0 && count > 0 && newest[0] > start(size() - 1);
-        long next = version + 1;
-        int kept = 0;
-        while (kept < size() && count > 0 && start(kept) < newest[0]) {
-            kept++;
+    void reject(String reason) {
+        if (rejection.isEmpty()) {
+            rejection = Optional.of(reason);
+            version++;
         }
-        if (count == 0) {
-            kept = size();
-        }
-        int total = kept + count;
-        long[] merged = Arrays.copyOf(bars, total * STRIDE);
-        long[] mergedVersions = Arrays.copyOf(versions, total);
-        System.arraycopy(newest, 0, merged, kept * STRIDE, newest.length);
-        boolean changed = version < 0;
-        for (int bar = kept; bar < total; bar++) {
-            boolean same = bar < size() && sameBar(merged, bar);
-            mergedVersions[bar] = same ? versions[bar] : next;
-            changed |= !same;
-        }
-        if (changed) {
-            int drop = Math.max(0, total - BARS);
-            bars = Arrays.copyOfRange(merged, drop * STRIDE, merged.length);
-            versions = Arrays.copyOfRange(mergedVersions, drop, total);
-            version = next;
-        }
-        return !gap;
     }
 
-    private boolean sameBar(long[] merged, int bar) {
-        int from = bar * STRIDE;
-        return Arrays.equals(merged, from, from + STRIDE, bars, from, from + STRIDE);
+    /** Whether bars overlap the known ones. If the open has changed, there was a split or the decimals have grown. */
+    boolean isContinuedBy(List<Bar> newest) {
+        if (newest.isEmpty() || entries.isEmpty()) {
+            return newest.isEmpty();
+        }
+        Bar known = entries.getLast().bar;
+        return newest.stream()
+                .anyMatch(bar -> bar.start() == known.start()
+                        && bar.prices()
+                                .map(Bar.Prices::open)
+                                .equals(known.prices().map(Bar.Prices::open)));
+    }
+
+    /** Forgets all bars. The indicators start again with these earlier ones. */
+    void restart(List<Bar> warmUp) {
+        entries.clear();
+        earlier = new IndicatorCalculator(indicators);
+        warmUp.forEach(earlier::add);
+    }
+
+    /** Replaces the known bars from the first of these on. */
+    void merge(List<Bar> newest) {
+        int at = entries.size();
+        while (at > 0
+                && !newest.isEmpty()
+                && entries.get(at - 1).bar.start() >= newest.getFirst().start()) {
+            at--;
+        }
+        IndicatorCalculator calculator = earlier.copy();
+        entries.subList(0, at).forEach(entry -> calculator.add(entry.bar));
+        List<Entry> tail = entries.subList(at, entries.size());
+        List<Entry> replaced = List.copyOf(tail);
+        tail.clear();
+        for (int i = 0; i < newest.size(); i++) {
+            Bar bar = calculator.annotate(newest.get(i));
+            boolean same = i < replaced.size() && replaced.get(i).bar.equals(bar);
+            tail.add(same ? replaced.get(i) : new Entry(bar, version + 1));
+        }
+        if (version < 0 || rejection.isPresent() || !tail.equals(replaced)) {
+            version++;
+        }
+        rejection = Optional.empty();
+        while (entries.size() > BARS) {
+            earlier.add(entries.removeFirst().bar);
+        }
     }
 }

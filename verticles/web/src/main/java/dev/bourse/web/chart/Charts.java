@@ -1,6 +1,8 @@
 package dev.bourse.web.chart;
 
-import dev.bourse.shared.calendar.Period;
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.indicator.Indicator;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.web.market.MarketView;
 import java.util.ArrayList;
@@ -34,8 +36,9 @@ public final class Charts {
     public record BarRequest(Chart chart, int limit) {}
 
     /** The chart, with one more user. Return it with {@link #release}. */
-    public Chart acquire(Instrument instrument, Period period) {
-        Chart chart = charts.computeIfAbsent(new Key(instrument.id(), period), key -> new Chart(instrument, period));
+    public Chart acquire(Instrument instrument, BarSize period, List<Indicator> indicators) {
+        Chart chart = charts.computeIfAbsent(
+                new Key(instrument.id(), period, indicators), key -> new Chart(instrument, period, indicators));
         chart.users++;
         return chart;
     }
@@ -43,7 +46,7 @@ public final class Charts {
     /** Removes one user. A chart without users is removed. */
     public void release(Chart chart) {
         if (--chart.users == 0) {
-            charts.remove(new Key(chart.instrument().id(), chart.period()), chart);
+            charts.remove(new Key(chart.instrument().id(), chart.period(), chart.indicators()), chart);
         }
     }
 
@@ -68,17 +71,32 @@ public final class Charts {
     /**
      * Handles the answer to a request.
      *
-     * @param bars consecutive bars, oldest first, {@link Chart#STRIDE} longs each
+     * @param bars consecutive bars, oldest first
+     * @param history bars for the warm-up of indicators. Only those before {@code bars} are used
      */
-    public void answered(BarRequest request, long[] bars) {
+    public void answered(BarRequest request, List<Bar> bars, List<Bar> history) {
         Chart chart = request.chart();
         chart.requestPending = false;
-        chart.answersSinceComplete = request.limit() == Chart.BARS ? 0 : chart.answersSinceComplete + 1;
-        boolean complete = chart.merge(bars) || request.limit() == Chart.BARS;
-        chart.isComplete = complete && chart.answersSinceComplete < COMPLETE_EVERY;
-        if (!complete) {
-            chart.seenRow = -1;
+        boolean all = request.limit() == Chart.BARS || bars.size() < request.limit();
+        if (!chart.isContinuedBy(bars)) {
+            if (!all) {
+                chart.isComplete = false;
+                chart.seenRow = -1;
+                return;
+            }
+            chart.restart(history.stream()
+                    .filter(bar -> bar.start() < bars.getFirst().start())
+                    .toList());
         }
+        chart.merge(bars);
+        chart.answersSinceComplete = all ? 0 : chart.answersSinceComplete + 1;
+        chart.isComplete = chart.answersSinceComplete < COMPLETE_EVERY;
+    }
+
+    /** Handles a request for a period that the owner does not compute. */
+    public void rejected(BarRequest request, String reason) {
+        request.chart().requestPending = false;
+        request.chart().reject(reason);
     }
 
     /** Handles a failed request. It is repeated after the usual time. */
@@ -92,5 +110,5 @@ public final class Charts {
         return charts.size();
     }
 
-    private record Key(int instrument, Period period) {}
+    private record Key(int instrument, BarSize period, List<Indicator> indicators) {}
 }

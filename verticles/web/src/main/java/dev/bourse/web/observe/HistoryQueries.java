@@ -1,19 +1,20 @@
 package dev.bourse.web.observe;
 
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.bus.BarJson;
 import dev.bourse.shared.bus.CandleRequest;
 import dev.bourse.shared.bus.SignalRequest;
-import dev.bourse.shared.calendar.Period;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.Signal;
 import dev.bourse.shared.message.SignalBatch;
-import dev.bourse.web.chart.Chart;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.json.JsonObject;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,19 +45,19 @@ public final class HistoryQueries {
      * Returns up to {@code limit} candles. After a restart of the whole cluster, the analysis has only a part of its
      * oldest candle. Then that candle comes from the history, too.
      *
-     * @param newest the candles of the analysis, {@link Chart#STRIDE} longs each
+     * @param newest the candles of the analysis, oldest first
      */
-    public Future<long[]> candles(Instrument instrument, Period period, int limit, long[] newest) {
-        int known = newest.length / Chart.STRIDE;
-        if (known >= limit) {
+    public Future<List<Bar>> candles(Instrument instrument, BarSize period, int limit, List<Bar> newest) {
+        int known = newest.size();
+        if (known >= limit || !period.isTime()) {
             return Future.succeededFuture(newest);
         }
-        long before = known < 2 ? CandleRequest.NOW : newest[Chart.STRIDE];
+        long before = known < 2 ? CandleRequest.NOW : newest.get(1).start() / 1_000;
         CandleRequest request = CandleRequest.of(instrument, period, before, limit - Math.max(0, known - 1));
-        return this.<JsonObject, long[]>send(
+        return this.<JsonObject, List<Bar>>send(
                 CandleRequest.ADDRESS,
                 request.json(),
-                answer -> join(OwnerQueries.flat(answer.getJsonArray("bars")), newest),
+                answer -> join(BarJson.decode(answer.getJsonArray("bars")), newest),
                 newest);
     }
 
@@ -102,24 +103,22 @@ public final class HistoryQueries {
     }
 
     /** Joins the candles. Of two with the same start, the one with more trades is complete. */
-    static long[] join(long[] older, long[] newer) {
-        if (newer.length == 0) {
+    static List<Bar> join(List<Bar> older, List<Bar> newer) {
+        if (newer.isEmpty()) {
             return older;
         }
-        int end = older.length;
-        while (end > 0 && older[end - Chart.STRIDE] > newer[0]) {
-            end -= Chart.STRIDE;
-        }
-        int from = 0;
-        if (end > 0 && older[end - Chart.STRIDE] == newer[0]) {
-            if (older[end - 1] > newer[Chart.STRIDE - 1]) {
-                from = Chart.STRIDE;
-            } else {
-                end -= Chart.STRIDE;
+        Bar first = newer.getFirst();
+        List<Bar> all = new ArrayList<>();
+        for (Bar bar : older) {
+            if (bar.start() < first.start()) {
+                all.add(bar);
+            } else if (bar.start() == first.start()
+                    && bar.totals().trades() > first.totals().trades()) {
+                first = bar;
             }
         }
-        long[] all = Arrays.copyOf(older, end + newer.length - from);
-        System.arraycopy(newer, from, all, end, newer.length - from);
+        all.add(first);
+        all.addAll(newer.subList(1, newer.size()));
         return all;
     }
 }

@@ -1,20 +1,21 @@
 package dev.bourse.web.observe;
 
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.bus.BarJson;
 import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.calendar.Period;
 import dev.bourse.shared.message.SignalBatch;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.shared.telemetry.Counter;
 import dev.bourse.shared.telemetry.Hop;
 import dev.bourse.shared.telemetry.Telemetry;
-import dev.bourse.web.chart.Chart;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -71,11 +72,12 @@ public final class OwnerQueries {
         return send(Stage.STATES, instrument, query("state", instrument));
     }
 
-    /** The newest bars, oldest first, {@link Chart#STRIDE} longs each. */
-    public Future<long[]> bars(int instrument, Period period, int limit) {
+    /** The newest bars, oldest first. */
+    public Future<List<Bar>> bars(int instrument, BarSize period, int limit) {
         JsonObject query =
-                query("bars", instrument).put("period", period.word()).put("limit", limit);
-        return this.<JsonObject>send(Stage.STATES, instrument, query).map(answer -> flat(answer.getJsonArray("bars")));
+                query("bars", instrument).put("period", period.toString()).put("limit", limit);
+        return this.<JsonObject>send(Stage.STATES, instrument, query)
+                .map(answer -> BarJson.decode(answer.getJsonArray("bars")));
     }
 
     /** The newest signals of an instrument, newest last. */
@@ -111,16 +113,5 @@ public final class OwnerQueries {
                             promise.fail(failure);
                         })));
         return promise.future();
-    }
-
-    static long[] flat(JsonArray bars) {
-        long[] flat = new long[bars.size() * Chart.STRIDE];
-        for (int bar = 0; bar < bars.size(); bar++) {
-            JsonArray row = bars.getJsonArray(bar);
-            for (int column = 0; column < Chart.STRIDE; column++) {
-                flat[bar * Chart.STRIDE + column] = row.getLong(column);
-            }
-        }
-        return flat;
     }
 }

@@ -1,13 +1,17 @@
 package dev.bourse.web.rest;
 
-import dev.bourse.shared.calendar.Period;
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.bus.BarJson;
 import dev.bourse.shared.http.SignalDocument;
+import dev.bourse.shared.indicator.Indicator;
+import dev.bourse.shared.indicator.IndicatorCalculator;
 import dev.bourse.shared.instrument.Decimals;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.Signal;
-import dev.bourse.web.chart.Chart;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
@@ -29,23 +33,18 @@ final class Documents {
         return new JsonObject().put("symbol", instrument.symbol());
     }
 
-    static JsonObject candles(Instrument instrument, Period period, long[] flat) {
-        JsonArray candles = new JsonArray();
-        int price = instrument.priceDecimals();
-        for (int at = 0; at < flat.length; at += Chart.STRIDE) {
-            candles.add(new JsonObject()
-                    .put("start", micros(flat[at]))
-                    .put("open", Decimals.format(flat[at + 1], price))
-                    .put("high", Decimals.format(flat[at + 2], price))
-                    .put("low", Decimals.format(flat[at + 3], price))
-                    .put("close", Decimals.format(flat[at + 4], price))
-                    .put("volume", Decimals.format(flat[at + 5], instrument.sizeDecimals()))
-                    .put("trades", flat[at + 6]));
-        }
+    /** The newest {@code limit} candles. The earlier ones warm up the indicators. */
+    static JsonObject candles(
+            Instrument instrument, BarSize period, List<Indicator> indicators, List<Bar> bars, int limit) {
+        IndicatorCalculator calculator = new IndicatorCalculator(indicators);
+        int first = Math.max(0, bars.size() - limit);
+        bars.subList(0, first).forEach(calculator::add);
+        List<Bar> candles = new ArrayList<>(bars.subList(first, bars.size()));
+        candles.replaceAll(calculator::annotate);
         return new JsonObject()
                 .put("symbol", instrument.symbol())
-                .put("resolution", period.seconds())
-                .put("candles", candles);
+                .put("period", period.toString())
+                .put("candles", BarJson.encode(candles));
     }
 
     /** The analysis counts milliseconds. */

@@ -1,5 +1,6 @@
 package dev.bourse.web.rest;
 
+import dev.bourse.shared.bar.BarSize;
 import dev.bourse.shared.bus.SignalRequest;
 import dev.bourse.shared.calendar.Period;
 import dev.bourse.shared.http.ApiRequest;
@@ -10,6 +11,7 @@ import dev.bourse.shared.http.Reply;
 import dev.bourse.shared.http.Responses;
 import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.shared.indicator.Indicator;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.Signal;
 import dev.bourse.web.market.InstrumentTable;
@@ -77,7 +79,7 @@ public final class RestApi {
             Operations operations = new Operations(contract)
                     .put("analysisInstruments", answering(this::instruments))
                     .put("analysisState", answering(this::state))
-                    .put("analysisCandles", answering(this::candles))
+                    .put("analysisCandles", answering(request -> candles(vertx, request)))
                     .put("signals", answering(this::signals));
             Router router = Router.router(vertx);
             router.get("/openapi.json").handler(context -> Responses.send(context, Reply.ok(all)));
@@ -135,13 +137,29 @@ public final class RestApi {
                 answer -> newest.map(newestSignals -> StateDocument.of(instrument, answer, newestSignals)));
     }
 
-    private Future<JsonObject> candles(ApiRequest request) {
+    private Future<JsonObject> candles(Vertx vertx, ApiRequest request) {
         Instrument instrument = instrument(request.required("symbol"));
-        Period period = Period.ofSeconds(request.number("resolution", 60)).orElseThrow();
+        BarSize period = parameter(request, "period", BarSize::parse)
+                .orElseGet(() -> BarSize.parse(Period.ofSeconds(request.number("resolution", 60))
+                        .orElseThrow()
+                        .word()));
+        List<Indicator> indicators =
+                parameter(request, "indicators", Indicator::parseAll).orElse(List.of());
         int limit = request.number("limit", 300);
-        return owners.bars(instrument.id(), period, limit)
-                .compose(newest -> history.candles(instrument, period, limit, newest))
-                .map(flat -> Documents.candles(instrument, period, flat));
+        int needed = limit + (indicators.isEmpty() ? 0 : Indicator.WARM_UP_BARS);
+        return owners.bars(instrument.id(), period, needed)
+                .compose(newest -> history.candles(instrument, period, needed, newest))
+                .compose(bars -> vertx.executeBlocking(
+                        () -> Documents.candles(instrument, period, indicators, bars, limit), false));
+    }
+
+    private static <T> Optional<T> parameter(ApiRequest request, String name, Function<String, T> parser) {
+        try {
+            return request.text(name).map(parser);
+        } catch (IllegalArgumentException invalid) {
+            throw Problem.of(ErrorCode.INVALID_PARAMETER, name + ": " + invalid.getMessage())
+                    .field(name);
+        }
     }
 
     private Future<JsonObject> signals(ApiRequest request) {

@@ -69,7 +69,8 @@ public final class BrowserClients {
     public int view(BrowserClient client, PageView view, long nowMillis) {
         Instrument charted = charted(view);
         PageView.ChartView drawn = view.chart();
-        Chart chart = charted == null || drawn == null ? null : charts.acquire(charted, drawn.period());
+        Chart chart =
+                charted == null || drawn == null ? null : charts.acquire(charted, drawn.period(), drawn.indicators());
         SortedRows sortedRows = sortedRowsCache.acquire(view.query(), nowMillis);
         SortedRows formerSortedRows = client.sortedRows();
         Chart formerChart = client.chart();

@@ -162,22 +162,7 @@ final class FrameWriter {
         if (chart == null || chart.version() == client.chartVersion) {
             return;
         }
-        Instrument instrument = chart.instrument();
-        out.field("chart").begin('{').field("symbol").string(instrument.symbol());
-        out.field("period").string(chart.period().word());
-        out.field("priceDecimals").number(instrument.priceDecimals());
-        out.field("sizeDecimals").number(instrument.sizeDecimals());
-        out.field("bars").begin('[');
-        for (int bar = 0; bar < chart.size(); bar++) {
-            if (chart.version(bar) > client.chartVersion) {
-                out.begin('[');
-                for (int column = 0; column < Chart.STRIDE; column++) {
-                    out.number(chart.value(bar, column));
-                }
-                out.end(']');
-            }
-        }
-        out.end(']').end('}');
+        ChartPart.write(out, chart, client.chartVersion);
         client.chartVersion = chart.version();
     }
 

@@ -1,6 +1,7 @@
 package dev.bourse.web.view;
 
 import dev.bourse.shared.message.StateField;
+import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /** Writes JSON into a buffer that is reused, and adds the commas. */
@@ -35,6 +36,13 @@ final class JsonWriter {
         separate();
         text.append('"').append(name).append("\":");
         comma = false;
+        return this;
+    }
+
+    /** Writes a decimal number, or null. */
+    JsonWriter number(@Nullable BigDecimal value) {
+        separate();
+        text.append(value == null ? "null" : value.toPlainString());
         return this;
     }
 

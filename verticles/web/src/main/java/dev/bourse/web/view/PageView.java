@@ -1,7 +1,9 @@
 package dev.bourse.web.view;
 
-import dev.bourse.shared.calendar.Period;
+import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.indicator.Indicator;
 import dev.bourse.web.market.RowQuery;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +30,7 @@ public record PageView(
     }
 
     /** The chart of an instrument. */
-    public record ChartView(String symbol, Period period) {}
+    public record ChartView(String symbol, BarSize period, List<Indicator> indicators) {}
 
     private static void check(String field, int value, int max) {
         if (value < 0 || value > max) {

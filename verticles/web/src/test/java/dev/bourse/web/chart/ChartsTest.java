@@ -2,7 +2,9 @@ package dev.bourse.web.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.calendar.Period;
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.indicator.Indicator;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.web.StateBatches;
 import dev.bourse.web.chart.Charts.BarRequest;
@@ -10,8 +12,10 @@ import dev.bourse.web.market.ConflatingBuffer;
 import dev.bourse.web.market.InstrumentTable;
 import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.SignalLog;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,11 +33,11 @@ class ChartsTest {
 
     @Test
     void aChartIsRequestedOnceASecondAndOnlyAfterItsInstrumentChanged() {
-        Chart chart = charts.acquire(instrument(1), Period.MINUTE);
-        assertThat(charts.acquire(instrument(1), Period.MINUTE)).isSameAs(chart);
+        Chart chart = charts.acquire(instrument(1), BarSize.MINUTE, List.of());
+        assertThat(charts.acquire(instrument(1), BarSize.MINUTE, List.of())).isSameAs(chart);
         List<BarRequest> first = charts.due(0);
         assertThat(first).containsExactly(new BarRequest(chart, Chart.BARS));
-        charts.answered(first.getFirst(), bars(60, 120));
+        charts.answered(first.getFirst(), bars(60, 120), List.of());
         assertThat(charts.due(5_000)).as("the instrument has not changed").isEmpty();
         tick(1, 1);
         assertThat(charts.due(5_000)).containsExactly(new BarRequest(chart, Charts.RECENT_BARS));
@@ -43,39 +47,49 @@ class ChartsTest {
 
     @Test
     void onlyChangedBarsGetANewVersion() {
-        Chart chart = charts.acquire(instrument(1), Period.MINUTE);
-        charts.answered(charts.due(0).getFirst(), bars(0, 60, 120));
-        long[] newest = bars(60, 120, 180);
-        newest[Chart.STRIDE + 4] = 777;
-        charts.answered(new BarRequest(chart, Charts.RECENT_BARS), newest);
-        assertThat(versions(chart)).containsExactly(0L, 0L, 1L, 1L);
-        assertThat(chart.value(2, 4)).isEqualTo(777);
-        charts.answered(new BarRequest(chart, Charts.RECENT_BARS), newest);
+        Chart chart = charts.acquire(instrument(1), BarSize.MINUTE, List.of());
+        charts.answered(charts.due(0).getFirst(), bars(0, 60, 120), List.of());
+        List<Bar> newest = new ArrayList<>(bars(60, 120, 180));
+        newest.set(1, StateBatches.bar(120, "99.50", 6));
+        charts.answered(new BarRequest(chart, Charts.RECENT_BARS), newest, List.of());
+        assertThat(chart.changedAfter(0)).isEqualTo(newest.subList(1, 3));
+        charts.answered(new BarRequest(chart, Charts.RECENT_BARS), newest, List.of());
         assertThat(chart.version()).as("nothing changed").isEqualTo(1);
     }
 
     @Test
     void onlyTheNewestBarsAreKept() {
-        Chart chart = charts.acquire(instrument(1), Period.MINUTE);
-        charts.answered(charts.due(0).getFirst(), bars(LongStream.range(0, 300).toArray()));
-        charts.answered(new BarRequest(chart, Charts.RECENT_BARS), bars(299, 300, 301));
-        assertThat(chart.size()).isEqualTo(Chart.BARS);
-        assertThat(chart.value(0, 0)).isEqualTo(2);
-        assertThat(chart.value(299, 0)).isEqualTo(301);
+        Chart chart = charts.acquire(instrument(1), BarSize.MINUTE, List.of());
+        charts.answered(charts.due(0).getFirst(), bars(LongStream.range(0, 300).toArray()), List.of());
+        charts.answered(new BarRequest(chart, Charts.RECENT_BARS), bars(299, 300, 301), List.of());
+        assertThat(chart.changedAfter(-1))
+                .isEqualTo(bars(LongStream.range(2, 302).toArray()));
     }
 
     @Test
     void afterAGapAllBarsAreRequested() {
-        Chart chart = charts.acquire(instrument(1), Period.MINUTE);
-        charts.answered(charts.due(0).getFirst(), bars(0, 60));
+        Chart chart = charts.acquire(instrument(1), BarSize.MINUTE, List.of());
+        charts.answered(charts.due(0).getFirst(), bars(0, 60), List.of());
         tick(1, 1);
-        charts.answered(charts.due(2_000).getFirst(), bars(600, 660));
+        charts.answered(
+                charts.due(2_000).getFirst(), bars(LongStream.range(600, 610).toArray()), List.of());
         assertThat(charts.due(4_000)).containsExactly(new BarRequest(chart, Chart.BARS));
     }
 
     @Test
+    void indicatorsIncludeTheHistoryAndFollowTheNewestBar() {
+        Chart chart = charts.acquire(instrument(1), BarSize.MINUTE, Indicator.parseAll("sma:4"));
+        charts.answered(charts.due(0).getFirst(), bars(2, 3), bars(0, 1, 2, 3));
+        charts.answered(
+                new BarRequest(chart, Charts.RECENT_BARS), List.of(StateBatches.bar(3, "102.00", 6)), List.of());
+        assertThat(chart.changedAfter(-1))
+                .map(Bar::indicators)
+                .containsExactly(Map.of(), Map.of("sma_4", new BigDecimal("101.250000")));
+    }
+
+    @Test
     void aFailedRequestIsRepeated() {
-        charts.acquire(instrument(1), Period.MINUTE);
+        charts.acquire(instrument(1), BarSize.MINUTE, List.of());
         charts.failed(charts.due(0).getFirst());
         assertThat(charts.due(999)).isEmpty();
         assertThat(charts.due(1_000)).hasSize(1);
@@ -83,7 +97,7 @@ class ChartsTest {
 
     @Test
     void aChartWithoutUsersIsRemoved() {
-        charts.release(charts.acquire(instrument(1), Period.DAY));
+        charts.release(charts.acquire(instrument(1), BarSize.DAY, List.of()));
         assertThat(charts.size()).isZero();
         assertThat(charts.due(5_000)).isEmpty();
     }
@@ -98,17 +112,9 @@ class ChartsTest {
         updates.drainTo(market, log);
     }
 
-    private static List<Long> versions(Chart chart) {
-        List<Long> versions = new ArrayList<>();
-        for (int bar = 0; bar < chart.size(); bar++) {
-            versions.add(chart.version(bar));
-        }
-        return versions;
-    }
-
-    private static long[] bars(long... starts) {
+    private static List<Bar> bars(long... starts) {
         return LongStream.of(starts)
-                .flatMap(start -> LongStream.of(start, 10, 12, 9, 11, 100, 5))
-                .toArray();
+                .mapToObj(start -> StateBatches.bar(start, "101.00", 5))
+                .toList();
     }
 }

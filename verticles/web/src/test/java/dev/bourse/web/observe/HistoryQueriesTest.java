@@ -2,44 +2,40 @@ package dev.bourse.web.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.shared.bar.Bar;
 import dev.bourse.shared.message.Signal;
-import java.util.Arrays;
+import dev.bourse.web.StateBatches;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Candles and signals of the history are joined with those of the analysis")
 class HistoryQueriesTest {
-    private static long[] candle(long start, long trades) {
-        return new long[] {start, 10, 12, 9, 11, 100 * trades, trades};
-    }
-
-    private static long[] candles(long[]... candles) {
-        return Arrays.stream(candles).flatMapToLong(LongStream::of).toArray();
+    private static Bar candle(long start, long trades) {
+        return StateBatches.bar(start, "101.00", trades);
     }
 
     @Test
     @DisplayName("each one once")
     void sameCandle() {
-        assertThat(HistoryQueries.join(candles(candle(1, 5), candle(2, 6)), candles(candle(2, 7), candle(3, 1))))
-                .isEqualTo(candles(candle(1, 5), candle(2, 7), candle(3, 1)));
+        assertThat(HistoryQueries.join(List.of(candle(1, 5), candle(2, 6)), List.of(candle(2, 7), candle(3, 1))))
+                .isEqualTo(List.of(candle(1, 5), candle(2, 7), candle(3, 1)));
     }
 
     @Test
     @DisplayName("the one with more trades, because the analysis may have begun in the middle of it")
     void partOfACandle() {
-        assertThat(HistoryQueries.join(candles(candle(1, 5), candle(2, 6)), candles(candle(2, 3), candle(3, 1))))
-                .isEqualTo(candles(candle(1, 5), candle(2, 6), candle(3, 1)));
+        assertThat(HistoryQueries.join(List.of(candle(1, 5), candle(2, 6)), List.of(candle(2, 3), candle(3, 1))))
+                .isEqualTo(List.of(candle(1, 5), candle(2, 6), candle(3, 1)));
     }
 
     @Test
     @DisplayName("without those that the analysis has not sent, or without any of the analysis")
     void others() {
-        assertThat(HistoryQueries.join(candles(candle(1, 5), candle(4, 6)), candles(candle(3, 3))))
-                .isEqualTo(candles(candle(1, 5), candle(3, 3)));
-        assertThat(HistoryQueries.join(candles(candle(1, 5)), new long[0])).isEqualTo(candles(candle(1, 5)));
-        assertThat(HistoryQueries.join(new long[0], candles(candle(3, 3)))).isEqualTo(candles(candle(3, 3)));
+        assertThat(HistoryQueries.join(List.of(candle(1, 5), candle(4, 6)), List.of(candle(3, 3))))
+                .isEqualTo(List.of(candle(1, 5), candle(3, 3)));
+        assertThat(HistoryQueries.join(List.of(candle(1, 5)), List.of())).isEqualTo(List.of(candle(1, 5)));
+        assertThat(HistoryQueries.join(List.of(), List.of(candle(3, 3)))).isEqualTo(List.of(candle(3, 3)));
     }
 
     private static Signal signal(String symbol, long time) {

@@ -1,9 +1,10 @@
 package dev.bourse.web.view;
 
+import static dev.bourse.web.StateBatches.bar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bourse.shared.calendar.Period;
+import dev.bourse.shared.bar.BarSize;
 import dev.bourse.shared.message.Signal;
 import dev.bourse.web.StateBatches;
 import dev.bourse.web.chart.Chart;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.Test;
 
 /** D1 and D3: a client gets the data of its view, as fast as it can process them. */
 class BrowserClientsTest {
+    private static final PageView.ChartView CHART = new PageView.ChartView("S00001", BarSize.MINUTE, List.of());
+
     private final MarketView market = new MarketView();
     private final SignalLog log = new SignalLog();
     private final ConflatingBuffer updates = new ConflatingBuffer();
@@ -198,15 +201,12 @@ class BrowserClientsTest {
 
     @Test
     void theFirstChartIsCompleteAndLaterOnesContainOnlyChangedBars() {
-        BrowserClient client =
-                connect(new PageView(rows(0, 0).query(), 0, 0, new PageView.ChartView("S00001", Period.MINUTE), false));
+        BrowserClient client = connect(new PageView(rows(0, 0).query(), 0, 0, CHART, false));
         tickAt(100);
-        charts.answered(
-                charts.due(now).getFirst(),
-                LongStream.of(0, 1, 2, 3, 4, 5, 6, 60, 1, 2, 3, 4, 5, 6).toArray());
+        charts.answered(charts.due(now).getFirst(), List.of(bar(0, "101.00", 6), bar(1, "101.00", 6)), List.of());
         tickAt(200);
         clients.acknowledge(client, 2, now);
-        charts.answered(new Charts.BarRequest(chartOf(client), 10), new long[] {60, 1, 9, 3, 4, 5, 6});
+        charts.answered(new Charts.BarRequest(chartOf(client), 10), List.of(bar(1, "99.00", 7)), List.of());
         tickAt(300);
         assertThat(sink.take(client)).containsExactly("""
             {"type":"frame","sequence":1,"time":100,"skipped":0,"live":false,"total":5000,\
@@ -214,18 +214,20 @@ class BrowserClientsTest {
             """, """
             {"type":"frame","sequence":2,"time":200,"skipped":0,"live":false,\
             "chart":{"symbol":"S00001","period":"1m","priceDecimals":2,"sizeDecimals":0,\
-            "bars":[[0,1,2,3,4,5,6],[60,1,2,3,4,5,6]]}}\
+            "indicators":[],"bars":[[0,10000,10200,9900,10100,700,6,400,200,100.500000],\
+            [60000,10000,10200,9900,10100,700,6,400,200,100.500000]]}}\
             """, """
             {"type":"frame","sequence":3,"time":300,"skipped":0,"live":false,\
             "chart":{"symbol":"S00001","period":"1m","priceDecimals":2,"sizeDecimals":0,\
-            "bars":[[60,1,9,3,4,5,6]]}}\
+            "indicators":[],"bars":[[60000,10000,10200,9900,9900,700,7,400,200,100.500000]]}}\
             """);
     }
 
     @Test
     void aViewWithAnUnknownChartIsRejectedAndThePreviousOneRemains() {
         BrowserClient client = connect(rows(0, 2));
-        PageView bad = new PageView(rows(0, 9).query(), 0, 9, new PageView.ChartView("NOPE", Period.DAY), true);
+        PageView bad =
+                new PageView(rows(0, 9).query(), 0, 9, new PageView.ChartView("NOPE", BarSize.DAY, List.of()), true);
         assertThatThrownBy(() -> clients.view(client, bad, now))
                 .hasMessage("chart.symbol: 'NOPE' is not allowed; allowed is the symbol of an instrument");
         assertThat(client.view()).isEqualTo(rows(0, 2));
@@ -266,8 +268,7 @@ class BrowserClientsTest {
 
     @Test
     void laterFramesContainAllSignalsOfTheChartAndTwelveOthers() {
-        BrowserClient client =
-                connect(new PageView(rows(0, 0).query(), 0, 0, new PageView.ChartView("S00001", Period.MINUTE), true));
+        BrowserClient client = connect(new PageView(rows(0, 0).query(), 0, 0, CHART, true));
         updates.signals(List.of(StateBatches.signal(7, 1, "INSIDE")));
         tickAt(100);
         sink.take(client);
@@ -307,8 +308,7 @@ class BrowserClientsTest {
 
     @Test
     void aDisconnectedClientLeavesNothingBehind() {
-        BrowserClient client =
-                connect(new PageView(rows(0, 1).query(), 0, 1, new PageView.ChartView("S00001", Period.MINUTE), true));
+        BrowserClient client = connect(new PageView(rows(0, 1).query(), 0, 1, CHART, true));
         clients.disconnect(client);
         clients.disconnect(client);
         assertThat(List.of(clients.size(), cache.size(), charts.size())).containsOnly(0);

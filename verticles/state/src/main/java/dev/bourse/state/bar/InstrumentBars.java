@@ -1,0 +1,135 @@
+package dev.bourse.state.bar;
+
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.bar.BarJoin;
+import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.Scale;
+import dev.bourse.shared.message.TickFlags;
+import dev.bourse.state.snapshot.StateBytesReader;
+import dev.bourse.state.snapshot.StateBytesWriter;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** The bars of all sizes of one instrument, and their indicators. Used by one thread. */
+public final class InstrumentBars {
+    private static final int COUNTS_FOR_NOTHING = TickFlags.NO_HIGH_LOW | TickFlags.NO_LAST | TickFlags.NO_VOLUME;
+
+    private final Instrument instrument;
+    private final MarketCalendar calendar;
+    private final BarSeries[] all;
+    private final BarSeries[] withIndicators;
+
+    /** @param latenessMillis how much older than the newest tick a tick may be */
+    public InstrumentBars(Instrument instrument, BarRules rules, MarketCalendar calendar, long latenessMillis) {
+        Scale scale = Scale.of(instrument);
+        this.instrument = instrument;
+        this.calendar = calendar;
+        this.all = rules.kept().keySet().stream()
+                .map(size -> size.isTime()
+                        ? new TimeBars(size, rules, scale, calendar, latenessMillis)
+                        : new ActivityBars(size, rules, scale, calendar))
+                .toArray(BarSeries[]::new);
+        this.withIndicators =
+                Arrays.stream(all).filter(BarSeries::hasIndicators).toArray(BarSeries[]::new);
+    }
+
+    /** Adds a trade that is within the lateness. {@link TickFlags} say what it counts for. */
+    public void add(long time, long price, long size, int flags) {
+        if ((flags & COUNTS_FOR_NOTHING) != COUNTS_FOR_NOTHING) {
+            for (BarSeries series : all) {
+                series.add(time, price, size, flags);
+            }
+        }
+    }
+
+    /** Changes the decimals of bars and of further ticks. All prices must fit a long with them. */
+    public void rescale(Scale scale) {
+        for (BarSeries series : all) {
+            series.rewrite(UnaryOperator.identity(), scale);
+        }
+    }
+
+    /** Adjusts all kept bars, as for a split. Indicators start again with the oldest of them. */
+    public void adjust(UnaryOperator<Bar> adjustment, Scale scale) {
+        for (BarSeries series : all) {
+            series.forgetEvicted();
+            series.rewrite(adjustment, scale);
+        }
+    }
+
+    /**
+     * The newest {@code limit} bars of a size, oldest first. If the rules do not have the size, shorter bars are
+     * joined.
+     *
+     * @return empty if no size of the rules fits
+     */
+    public Optional<List<Bar>> newest(BarSize size, int limit) {
+        return find(size).map(series -> series.newest(limit)).or(() -> joined(size, limit));
+    }
+
+    private Optional<List<Bar>> joined(BarSize size, int limit) {
+        for (BarSeries parts : Arrays.asList(all).reversed()) {
+            if (size.isMultipleOf(parts.size())) {
+                BarJoin join = new BarJoin(calendar.trading(), size);
+                parts.newest(Integer.MAX_VALUE).forEach(join::add);
+                if (join.isExact()) {
+                    return Optional.of(join.newest(limit, parts.keptFrom()));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The newest close of the minutes that start before {@code time}, or {@code fallback} if there is none. */
+    public long closeBefore(long time, long fallback) {
+        return find(BarSize.MINUTE).orElseThrow().closeBefore(time, fallback);
+    }
+
+    private Optional<BarSeries> find(BarSize size) {
+        for (BarSeries series : all) {
+            if (series.size().equals(size)) {
+                return Optional.of(series);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Passes each bar to the listener when it leaves the memory. {@link #forEach} gives the remaining ones. */
+    public void onEviction(BarListener listener) {
+        for (BarSeries series : all) {
+            series.onEviction(bar -> listener.bar(instrument, series.size(), bar));
+        }
+    }
+
+    /** Passes all kept bars to the listener. */
+    public void forEach(BarListener listener) {
+        for (BarSeries series : all) {
+            series.newest(Integer.MAX_VALUE).forEach(bar -> listener.bar(instrument, series.size(), bar));
+        }
+    }
+
+    /** Writes the columns of the indicators into a state record, from index {@code at} on. */
+    public void write(long[] record, int at) {
+        int column = at;
+        for (BarSeries series : withIndicators) {
+            column = series.writeIndicators(record, column);
+        }
+    }
+
+    /** Writes the bars and the state of the indicators. */
+    public void write(StateBytesWriter out) {
+        for (BarSeries series : all) {
+            series.write(out);
+        }
+    }
+
+    /** Restores bars that were written under the same rules and with this scale. */
+    public void read(StateBytesReader in, Scale scale) {
+        for (BarSeries series : all) {
+            series.read(in, scale);
+        }
+    }
+}

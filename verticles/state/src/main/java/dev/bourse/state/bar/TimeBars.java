@@ -1,0 +1,57 @@
+package dev.bourse.state.bar;
+
+import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.message.Scale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Bars over the intervals of a calendar. An interval without ticks has no bar. A bar stays open for the lateness after
+ * its end, so a late tick counts as if it had come in time.
+ */
+final class TimeBars extends BarSeries {
+    private final MarketCalendar.Intervals intervals;
+    private final long latenessMillis;
+    private @Nullable MutableBar newest;
+
+    TimeBars(BarSize size, BarRules rules, Scale scale, MarketCalendar calendar, long latenessMillis) {
+        super(size, rules, scale);
+        this.intervals = calendar.of(size);
+        this.latenessMillis = latenessMillis;
+    }
+
+    @Override
+    void add(long time, long price, long tickSize, int flags) {
+        MutableBar bar = newest;
+        if (bar == null || time < bar.start || time >= bar.end) {
+            bar = barAt(time);
+        }
+        if (bar != null) {
+            bar.add(time, price, tickSize, flags);
+        }
+    }
+
+    /** Finds or opens the bar of a time. A series of sessions has none outside the regular hours. */
+    private @Nullable MutableBar barAt(long time) {
+        while (!open.isEmpty() && open.getFirst().end <= time - latenessMillis) {
+            closeOldest();
+        }
+        long start = intervals.start(time);
+        MutableBar bar = null;
+        if (time >= start && time < intervals.end()) {
+            int index = open.size();
+            while (index > 0 && open.get(index - 1).start >= start) {
+                index--;
+            }
+            boolean exists = index < open.size() && open.get(index).start == start;
+            bar = exists ? open.get(index) : openBar(index, start, intervals.end());
+            completedBarsChanged();
+        }
+        replaced();
+        return bar;
+    }
+
+    @Override
+    void replaced() {
+        newest = open.isEmpty() ? null : open.getLast();
+    }
+}

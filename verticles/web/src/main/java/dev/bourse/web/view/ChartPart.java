@@ -1,0 +1,69 @@
+package dev.bourse.web.view;
+
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.indicator.Indicator;
+import dev.bourse.web.chart.Chart;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Writes the field {@code chart} of a frame. Bars without prices cannot be drawn and are left out. */
+final class ChartPart {
+    private ChartPart() {}
+
+    /** Writes the bars that changed after the version that the client has seen. */
+    static void write(JsonWriter out, Chart chart, long seen) {
+        List<Bar> bars = chart.changedAfter(seen).stream()
+                .filter(bar -> bar.prices().isPresent())
+                .toList();
+        out.field("chart").begin('{').field("symbol").string(chart.instrument().symbol());
+        out.field("period").string(chart.period().toString());
+        chart.rejection().ifPresent(reason -> out.field("error").string(reason));
+        if (!bars.isEmpty()) {
+            out.field("priceDecimals")
+                    .number(bars.getLast().prices().orElseThrow().close().scale());
+            out.field("sizeDecimals").number(bars.getLast().totals().volume().scale());
+        }
+        List<String> columns = indicators(out, chart.indicators());
+        out.field("bars").begin('[');
+        bars.forEach(bar -> bar(out, bar, columns));
+        out.end(']').end('}');
+    }
+
+    /** Describes the indicators, and returns the columns of all. */
+    private static List<String> indicators(JsonWriter out, List<Indicator> indicators) {
+        List<String> columns = new ArrayList<>();
+        out.field("indicators").begin('[');
+        for (Indicator indicator : indicators) {
+            out.begin('{').field("name").string(indicator.toString());
+            out.field("unit").string(indicator.kind().unit().name().toLowerCase(Locale.ROOT));
+            out.field("columns").begin('[');
+            for (String column : indicator.columns()) {
+                out.string(column);
+                columns.add(column);
+            }
+            out.end(']').end('}');
+        }
+        out.end(']');
+        return columns;
+    }
+
+    private static void bar(JsonWriter out, Bar bar, List<String> columns) {
+        Bar.Prices prices = bar.prices().orElseThrow();
+        Bar.Totals totals = bar.totals();
+        out.begin('[').number(BigDecimal.valueOf(bar.start(), 3).stripTrailingZeros());
+        units(out, prices.open(), prices.high(), prices.low(), prices.close(), totals.volume());
+        out.number(totals.trades());
+        units(out, totals.buyVolume(), totals.sellVolume());
+        out.number(totals.vwap().orElse(null));
+        columns.forEach(column -> out.number(bar.indicators().get(column)));
+        out.end(']');
+    }
+
+    private static void units(JsonWriter out, BigDecimal... values) {
+        for (BigDecimal value : values) {
+            out.number(value.movePointRight(value.scale()));
+        }
+    }
+}
