@@ -84,15 +84,17 @@ public final class HistoryBench {
 
     private void measureQueries() throws IOException, SQLException {
         record(INSTRUMENTS * MINUTES, 0);
+        String all =
+                "SELECT symbol, max(high), min(low), sum(volume) FROM bars WHERE day = '" + DAY + "' GROUP BY symbol";
+        files.convert(DAY);
+        time("range and volume of all instruments, while the day goes on", all);
         open += Duration.ofDays(1).toMillis();
         // A day is finished after some files of the next one.
         record(BATCH, 0);
         record(BATCH, 0);
         files.convert(DAY.plusDays(2));
         time("bars of one instrument", "SELECT * FROM bars WHERE day = '" + DAY + "' AND symbol = 'S1234'");
-        time(
-                "range and volume of all instruments",
-                "SELECT symbol, max(high), min(low), sum(volume) FROM bars WHERE day = '" + DAY + "' GROUP BY symbol");
+        time("range and volume of all instruments", all);
     }
 
     private void time(String name, String sql) throws IOException {

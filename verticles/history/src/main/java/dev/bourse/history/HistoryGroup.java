@@ -57,6 +57,7 @@ public final class HistoryGroup extends ServiceGroup {
         FileMaintenance maintenance =
                 new FileMaintenance(vertx, new ParquetFiles(history), options, node.clock(), node.telemetry());
         HistoryDatabase database = new HistoryDatabase(history);
+        closeOnStop(node, database);
         TradingCalendar calendar = CalendarOptions.from(settings).calendar();
         CandleQueries candles = new CandleQueries(node.vertx(), database, options.query(), calendar, node.clock());
         TradeCandleQueries tradeCandles =

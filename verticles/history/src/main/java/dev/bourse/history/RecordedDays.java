@@ -87,6 +87,7 @@ final class RecordedDays implements BatchRows.Filter {
             @Override
             public void end(boolean complete) {}
         });
+        database.close();
         blocks.put(block, found);
         return true;
     }

@@ -171,8 +171,8 @@ class HistoryIT {
 
     private List<String> query(String sql) {
         StringBuilder csv = new StringBuilder();
-        try {
-            new HistoryDatabase(new HistoryFolder(history())).query(sql, LIMITS, new CsvRows(csv));
+        try (HistoryDatabase database = new HistoryDatabase(new HistoryFolder(history()))) {
+            database.query(sql, LIMITS, new CsvRows(csv));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

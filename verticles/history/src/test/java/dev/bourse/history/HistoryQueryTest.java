@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,11 +38,18 @@ class HistoryQueryTest {
 
     private HistoryFolder history;
     private ParquetFiles files;
+    private HistoryDatabase database;
 
     @BeforeEach
     void open() {
         history = new HistoryFolder(folder);
         files = new ParquetFiles(history);
+        database = new HistoryDatabase(history);
+    }
+
+    @AfterEach
+    void close() {
+        database.close();
     }
 
     private static RowBuilder tick(RowBuilder rows, String symbol, long sequence, long seconds, long cents) {
@@ -57,7 +65,7 @@ class HistoryQueryTest {
 
     private String query(String sql) throws IOException {
         StringBuilder csv = new StringBuilder();
-        new HistoryDatabase(history).query(sql, LIMITS, new CsvRows(csv));
+        database.query(sql, LIMITS, new CsvRows(csv));
         return csv.toString();
     }
 
@@ -156,6 +164,30 @@ class HistoryQueryTest {
     }
 
     @Test
+    void barsStayExactIfALargeFileStoresThemWithFewerDigits() throws IOException, SQLException {
+        try (Journal journal = Journal.open(history, HistoryTable.TICKS)) {
+            RowBuilder rows = new RowBuilder();
+            for (int instrument = 0; instrument < 10_000; instrument++) {
+                tick(rows, "S" + instrument, 1, 0, 101);
+            }
+            journal.append(rows.lines(), "1");
+            journal.roll();
+            journal.append(
+                    tick(new RowBuilder(), "S1", 2, 1, 123_456_789_012_345L).lines(), "2");
+            journal.roll();
+        }
+        String range = "SELECT max(high) AS high, min(low) AS low FROM ";
+        String ofOtherPrograms = "read_parquet('" + folder + "/bars/*/*.parquet')";
+
+        for (LocalDate today : List.of(TODAY, TODAY.plusDays(1))) {
+            files.convert(today);
+            assertEquals("high,low\n1234567890123.45,1.01\n", query(range + "bars"));
+            assertEquals(query(range + "bars"), query(range + ofOtherPrograms));
+            assertEquals("n\n10000\n", query("SELECT count(*) AS n FROM bars"));
+        }
+    }
+
+    @Test
     void daysBeforeTheRetentionAreDeleted() throws IOException, SQLException {
         try (Journal journal = Journal.open(history, HistoryTable.TICKS)) {
             journal.append(tick(new RowBuilder(), "A", 1, 0, 101).lines(), "1");
@@ -183,6 +215,7 @@ class HistoryQueryTest {
         assertRefused("SELECT 1; DROP VIEW ticks", "only one SELECT");
         assertRefused("SELECT 1; SELECT 2", "only one SELECT is allowed, not 2");
         assertRefused("ATTACH '" + folder + "/x.db'", "only one SELECT");
+        assertRefused("SELECT * FROM enable_logging(storage = 'file', storage_path = '" + folder + "/log')", "");
         assertRefused("SELECT prize FROM ticks", "prize");
         assertEquals(0, folder.toFile().list().length, "nothing was written");
     }

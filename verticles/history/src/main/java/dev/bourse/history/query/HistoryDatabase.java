@@ -3,13 +3,9 @@ package dev.bourse.history.query;
 import dev.bourse.history.query.QueryException.Reason;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.table.HistorySql;
-import dev.bourse.history.table.HistoryTable;
-import dev.bourse.tables.DuckDb;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
@@ -18,19 +14,21 @@ import java.sql.Timestamp;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs queries over the files of a history. Each query has a database of its own in memory, with a view for each table.
- * It can read the history's folder only, and cannot change files or settings. Methods block. Safe for all threads.
+ * Runs queries over the files of a history. Each running query has a {@link Sandbox} of its own. The last one is kept
+ * for the next query, because a new one takes as long as most queries. Methods block. Safe for all threads.
  */
-public final class HistoryDatabase {
+public final class HistoryDatabase implements AutoCloseable {
     /** A file may be converted or merged between its listing and the query. */
     private static final int ATTEMPTS = 5;
 
     private final HistoryFolder history;
+    private final AtomicReference<@Nullable Sandbox> idle = new AtomicReference<>();
 
     public HistoryDatabase(HistoryFolder history) {
         this.history = history;
@@ -73,20 +71,20 @@ public final class HistoryDatabase {
                         + HistorySql.quoted(path) + " (FORMAT parquet, COMPRESSION zstd)"));
     }
 
+    /** Frees the memory that is kept between queries. */
+    @Override
+    public void close() {
+        CloseHelper.close(idle.getAndSet(null));
+    }
+
     private interface Action {
         void run(Statement statement) throws SQLException, IOException;
     }
 
     private void run(String sql, QueryLimits limits, List<String> writable, Action action) throws IOException {
         for (int attempt = 1; ; attempt++) {
-            try (Connection connection = DuckDb.open(limits.megabytes(), limits.threads());
-                    Statement statement = connection.createStatement()) {
-                check(connection, sql);
-                createViews(statement, sql.toLowerCase(Locale.ROOT));
-                lock(statement, writable);
-                statement.setQueryTimeout(
-                        Math.toIntExact(Math.max(1, limits.time().toSeconds())));
-                action.run(statement);
+            try {
+                attempt(sql, limits, writable, action);
                 return;
             } catch (SQLException failure) {
                 if (attempt == ATTEMPTS || !isMissingFile(failure)) {
@@ -96,49 +94,21 @@ public final class HistoryDatabase {
         }
     }
 
-    /** Rejects everything except one SELECT, because other statements could write to the folder. */
-    private static void check(Connection connection, String sql) throws SQLException {
-        try (PreparedStatement parser = connection.prepareStatement(
-                "SELECT parsed ->> 'error', parsed ->> 'error_message', json_array_length(parsed -> 'statements')"
-                        + " FROM (SELECT json_serialize_sql(?::VARCHAR) AS parsed)")) {
-            parser.setString(1, sql);
-            try (ResultSet parsed = parser.executeQuery()) {
-                parsed.next();
-                if ("true".equals(parsed.getString(1))) {
-                    String message = String.valueOf(parsed.getString(2));
-                    throw new QueryException(
-                            Reason.INVALID, message.startsWith("Only SELECT") ? "only one SELECT is allowed" : message);
-                }
-                if (parsed.getInt(3) != 1) {
-                    throw new QueryException(Reason.INVALID, "only one SELECT is allowed, not " + parsed.getInt(3));
-                }
-            }
+    private void attempt(String sql, QueryLimits limits, List<String> writable, Action action)
+            throws SQLException, IOException {
+        Sandbox sandbox = idle.getAndSet(null);
+        if (sandbox == null || !sandbox.suits(limits) || !writable.isEmpty()) {
+            CloseHelper.close(sandbox);
+            sandbox = new Sandbox(history, limits, writable);
         }
-    }
-
-    /** Creates the views that a query may use. Each one takes some milliseconds, because DuckDB opens its files. */
-    private void createViews(Statement statement, String sql) throws SQLException {
-        boolean all = sql.contains("information_schema") || sql.contains("duckdb_");
-        for (HistoryTable table : HistoryTable.values()) {
-            if (all || sql.contains(table.word())) {
-                statement.execute(HistorySql.view(table, history.files(table.word())));
-            }
+        boolean keep = false;
+        try (Statement statement = sandbox.prepare(sql)) {
+            statement.setQueryTimeout(Math.toIntExact(Math.max(1, limits.time().toSeconds())));
+            action.run(statement);
+            keep = sandbox.suits(limits);
+        } finally {
+            CloseHelper.close(keep ? idle.getAndSet(sandbox) : sandbox);
         }
-        if (all || sql.contains(HistorySql.BARS)) {
-            statement.execute(
-                    HistorySql.barsView(history.barFiles(HistorySql.BARS), history.files(HistoryTable.TICKS.word())));
-        }
-    }
-
-    private void lock(Statement statement, List<String> writable) throws SQLException {
-        statement.execute("SET allowed_directories = "
-                + HistorySql.list(List.of(history.path().toAbsolutePath().toString())));
-        if (!writable.isEmpty()) {
-            statement.execute("SET allowed_paths = " + HistorySql.list(writable));
-        }
-        statement.execute("SET temp_directory = ''");
-        statement.execute("SET enable_external_access = false");
-        statement.execute("SET lock_configuration = true");
     }
 
     private static boolean isMissingFile(SQLException failure) {
@@ -200,8 +170,16 @@ public final class HistoryDatabase {
 
     /** Removes zeros at the end. */
     private static String plain(BigDecimal decimal) {
-        BigDecimal stripped = decimal.stripTrailingZeros();
-        return (stripped.scale() < 0 ? stripped.setScale(0) : stripped).toPlainString();
+        // stripTrailingZeros divides once for each zero, which takes most of the time of a large result.
+        String text = decimal.toPlainString();
+        if (decimal.scale() <= 0) {
+            return text;
+        }
+        int end = text.length();
+        while (text.charAt(end - 1) == '0') {
+            end--;
+        }
+        return text.substring(0, text.charAt(end - 1) == '.' ? end - 1 : end);
     }
 
     private static String text(LocalDateTime time) {

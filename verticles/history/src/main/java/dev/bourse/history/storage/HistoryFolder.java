@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  * @param path the folder
  */
 public record HistoryFolder(Path path) {
+    /** Sorts before all days with rows. */
+    private static final String DAY_OF_TYPES = "0001-01-01";
+
     /** The folder of a table's text files. */
     public Path journal(String table) {
         return path.resolve("journal").resolve(table);
@@ -34,6 +37,19 @@ public record HistoryFolder(Path path) {
     /** The folder of a day. */
     public Path day(String table, String day) {
         return table(table).resolve(HistoryFiles.dayFolder(day));
+    }
+
+    /** An empty file with the types of a table, see {@link NarrowDecimals}. */
+    Path types(String table) {
+        return day(table, DAY_OF_TYPES).resolve("types" + HistoryFiles.PARQUET);
+    }
+
+    /** Puts the file with a table's types before other files of it. */
+    List<String> typed(String table, List<String> paths) {
+        Path types = types(table).toAbsolutePath();
+        return paths.isEmpty() || !Files.exists(types)
+                ? paths
+                : Stream.concat(Stream.of(types.toString()), paths.stream()).toList();
     }
 
     /** The folder of files that are being written. */
@@ -55,14 +71,15 @@ public record HistoryFolder(Path path) {
         HistoryFiles found = HistoryFiles.of(journalNames(HistoryTable.TICKS.word()), parquetNames(bars));
         return new HistoryFiles(
                 List.of(),
-                complete(found.merged(), table(bars)::resolve),
-                complete(found.parts(), table(bars)::resolve));
+                typed(bars, complete(found.merged(), table(bars)::resolve)),
+                typed(bars, complete(found.parts(), table(bars)::resolve)));
     }
 
     /** The days of a table, in order. */
     public List<String> days(String table) {
         return names(table(table)).stream()
                 .flatMap(name -> HistoryFiles.day(name).stream())
+                .filter(day -> !day.equals(DAY_OF_TYPES))
                 .toList();
     }
 

@@ -20,6 +20,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +34,7 @@ public final class ParquetFiles {
 
     private static final String FORMAT = "(FORMAT parquet, COMPRESSION zstd";
     /** Bars are sorted by symbol. A query for one of them reads one small group of rows. */
-    private static final String BARS_FORMAT = FORMAT + ", ROW_GROUP_SIZE 16384";
+    private static final String BARS_FORMAT = FORMAT + ", ROW_GROUP_SIZE 65536";
 
     private final HistoryFolder history;
     private long bytes;
@@ -95,6 +96,7 @@ public final class ParquetFiles {
         Segments segment = Segments.of(name).orElseThrow();
         try (Connection connection = DuckDb.open(MEGABYTES, 1);
                 Statement statement = connection.createStatement()) {
+            spillIntoHistory(statement);
             String rows = HistorySql.journals(table, List.of(text.toString()));
             List<String> written = write(statement, rows, table.word(), segment);
             if (table == HistoryTable.TICKS && !written.isEmpty()) {
@@ -119,7 +121,7 @@ public final class ParquetFiles {
         List<String> written = new ArrayList<>();
         for (Path day : children(staging)) {
             for (Path file : children(day)) {
-                written.add(publish(file, table, day.getFileName().toString(), segments)
+                written.add(publish(statement, file, table, day.getFileName().toString(), segments)
                         .toString());
             }
         }
@@ -127,17 +129,28 @@ public final class ParquetFiles {
         return written;
     }
 
-    private Path publish(Path file, String table, String dayFolder, Segments segments) throws IOException {
+    private Path publish(Statement statement, Path written, String table, String dayFolder, Segments segments)
+            throws IOException, SQLException {
+        Path file = table.equals(HistorySql.BARS)
+                ? NarrowDecimals.of(statement, written, history.types(table), format(table) + ")")
+                : written;
+        bytes += Files.size(file);
+        return move(file, history.table(table).resolve(dayFolder).resolve(segments.fileName() + HistoryFiles.PARQUET));
+    }
+
+    /** Forces a file to the disk and moves it to its place in one step. */
+    static Path move(Path file, Path target) throws IOException {
         try (FileChannel written = FileChannel.open(file, StandardOpenOption.WRITE)) {
             written.force(true);
         }
-        bytes += Files.size(file);
-        Path folder = PrivateFiles.folder(history.table(table).resolve(dayFolder));
-        return Files.move(
-                file,
-                folder.resolve(segments.fileName() + HistoryFiles.PARQUET),
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
+        PrivateFiles.folder(Objects.requireNonNull(target.getParent()));
+        return Files.move(file, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** By default, DuckDB would sort large days in the working folder, which may be read-only. */
+    private void spillIntoHistory(Statement statement) throws SQLException {
+        statement.execute("SET temp_directory = "
+                + HistorySql.quoted(history.journal("sorting").toString()));
     }
 
     private void merge(String table, LocalDate today) throws IOException, SQLException {
@@ -158,23 +171,25 @@ public final class ParquetFiles {
                 .map(segments -> folder.resolve(segments.fileName() + HistoryFiles.PARQUET)
                         .toString())
                 .toList();
-        String rows = HistorySql.parquet("*", paths);
+        String rows = HistorySql.parquet("*", history.typed(table, paths));
         Path staging = history.staging();
         delete(staging);
         PrivateFiles.folder(staging);
         Path merged = staging.resolve("merged");
         try (Connection connection = DuckDb.open(MEGABYTES, 1);
                 Statement statement = connection.createStatement()) {
+            spillIntoHistory(statement);
             String sorted =
                     table.equals(HistorySql.BARS) ? HistorySql.joinedBars(rows) + " ORDER BY symbol, time" : rows;
             statement.execute("COPY (SELECT * EXCLUDE (day) FROM (" + sorted + ")) TO "
                     + HistorySql.quoted(merged.toString()) + " " + format(table) + ")");
+            publish(
+                    statement,
+                    merged,
+                    table,
+                    HistoryFiles.dayFolder(day),
+                    new Segments(run.getFirst().first(), run.getLast().last()));
         }
-        publish(
-                merged,
-                table,
-                HistoryFiles.dayFolder(day),
-                new Segments(run.getFirst().first(), run.getLast().last()));
     }
 
     /** Deletes the files whose rows are in a merged file. */

@@ -85,26 +85,41 @@ public final class HistorySql {
     }
 
     /**
-     * The view of one-minute bars. The bars of merged days are read as they are, which is faster. Those of other files
-     * are joined by minute. So a late tick of a finished day counts only after its text file was converted.
+     * The view of one-minute bars. Bars are read as they are, unless several files have ticks of their minute. Text
+     * files count only after the last finished day, so a query of such a day does not read them.
      *
      * @param bars the Parquet files of the bars
      * @param ticks the files of the ticks, whose text files have no bars yet
      */
     public static String barsView(HistoryFiles bars, HistoryFiles ticks) {
         String columns = "day, time, symbol, open, high, low, close, volume, trades, buy_volume, sell_volume, turnover";
-        List<String> joined = new ArrayList<>();
-        if (!bars.parts().isEmpty()) {
-            joined.add(parquet(columns + ", opened, closed", bars.parts()));
+        String recent =
+                ticks.journals().isEmpty() ? empty(HistoryTable.TICKS) : journals(HistoryTable.TICKS, ticks.journals());
+        String finished = "";
+        String days = "";
+        if (!bars.merged().isEmpty()) {
+            String last = day(bars.merged().getLast());
+            finished = parquet(columns, bars.merged()) + " UNION ALL ";
+            recent = "SELECT * FROM (" + recent + ") WHERE day > DATE " + quoted(last);
+            // This condition removes no row, but lets DuckDB see that it can skip all the rest.
+            boolean inOrder = bars.parts().stream()
+                    .allMatch(part ->
+                            day(part).compareTo(last) > 0 || bars.merged().contains(part));
+            days = inOrder ? " WHERE day > DATE " + quoted(last) : "";
         }
-        String recent = ticks.journals().isEmpty()
-                ? empty(HistoryTable.TICKS)
-                : "SELECT * FROM (" + journals(HistoryTable.TICKS, ticks.journals()) + ") WHERE NOT list_contains("
-                        + list(bars.merged().stream().map(HistorySql::day).toList()) + "::VARCHAR[], day::VARCHAR)";
-        joined.add(barsOf(recent));
-        String all = "SELECT " + columns + " FROM (" + joinedBars(String.join(" UNION ALL ", joined)) + ")";
-        return "CREATE VIEW " + BARS + " AS "
-                + (bars.merged().isEmpty() ? all : parquet(columns, bars.merged()) + " UNION ALL " + all);
+        List<String> selects = new ArrayList<>();
+        String divided = barsOf(recent);
+        String with = "";
+        if (!bars.parts().isEmpty()) {
+            with = "WITH divided AS (" + parquet("time", bars.parts())
+                    + " GROUP BY time HAVING min(file_index) < max(file_index)"
+                    + " UNION SELECT date_trunc('minute', time) FROM (" + recent + ")) ";
+            selects.add(parquet(columns, bars.parts()) + " ANTI JOIN divided USING (time)");
+            divided += " UNION ALL BY NAME " + parquet("*", bars.parts()) + " SEMI JOIN divided USING (time)";
+        }
+        selects.add("SELECT " + columns + " FROM (" + joinedBars(divided) + ")");
+        return "CREATE VIEW " + BARS + " AS " + finished + "SELECT * FROM (" + with
+                + String.join(" UNION ALL ", selects) + ")" + days;
     }
 
     /** A list of texts as an SQL literal. */

@@ -1,0 +1,120 @@
+package dev.bourse.history.query;
+
+import dev.bourse.history.query.QueryException.Reason;
+import dev.bourse.history.storage.HistoryFolder;
+import dev.bourse.history.table.HistorySql;
+import dev.bourse.history.table.HistoryTable;
+import dev.bourse.tables.DuckDb;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * A database in memory with views of a history. It can read the history's folder only, and cannot change files or
+ * settings. Methods block. Used by one thread at a time.
+ */
+final class Sandbox implements AutoCloseable {
+    private final HistoryFolder history;
+    private final QueryLimits limits;
+    private final Connection connection;
+    private final Map<String, String> views = new HashMap<>();
+    private boolean reusable;
+
+    /** @param writable files that a query may write */
+    Sandbox(HistoryFolder history, QueryLimits limits, List<String> writable) throws SQLException {
+        this.history = history;
+        this.limits = limits;
+        reusable = writable.isEmpty();
+        connection = DuckDb.open(limits.megabytes(), limits.threads());
+        try (Statement statement = connection.createStatement()) {
+            // An idle database would keep these pages.
+            statement.execute("SET enable_external_file_cache = false");
+            lock(statement, writable);
+        } catch (SQLException failure) {
+            connection.close();
+            throw failure;
+        }
+    }
+
+    /** Whether a further query with these limits may run here. */
+    boolean suits(QueryLimits next) {
+        return reusable && next.megabytes() == limits.megabytes() && next.threads() == limits.threads();
+    }
+
+    /** Checks a query, updates the views of its tables, and returns a statement for it. */
+    Statement prepare(String sql) throws SQLException {
+        check(sql);
+        createViews(sql.toLowerCase(Locale.ROOT));
+        return connection.createStatement();
+    }
+
+    @Override
+    public void close() throws SQLException {
+        connection.close();
+    }
+
+    /** Rejects everything except one SELECT, because other statements could write to the folder. */
+    private void check(String sql) throws SQLException {
+        try (PreparedStatement parser = connection.prepareStatement(
+                "SELECT parsed ->> 'error', parsed ->> 'error_message', json_array_length(parsed -> 'statements'),"
+                    + " contains(parsed, 'TABLE_FUNCTION') FROM (SELECT json_serialize_sql(?::VARCHAR) AS parsed)")) {
+            parser.setString(1, sql);
+            try (ResultSet parsed = parser.executeQuery()) {
+                parsed.next();
+                // Some table functions change the database, for example to log later queries.
+                reusable &= !parsed.getBoolean(4);
+                if ("true".equals(parsed.getString(1))) {
+                    String message = String.valueOf(parsed.getString(2));
+                    throw new QueryException(
+                            Reason.INVALID, message.startsWith("Only SELECT") ? "only one SELECT is allowed" : message);
+                }
+                if (parsed.getInt(3) != 1) {
+                    throw new QueryException(Reason.INVALID, "only one SELECT is allowed, not " + parsed.getInt(3));
+                }
+            }
+        }
+    }
+
+    /** Creates the views that a query may use. Each one takes some milliseconds, because DuckDB opens its files. */
+    private void createViews(String sql) throws SQLException {
+        List<String> words = List.of(sql.split("\\W+"));
+        boolean all = sql.contains("information_schema") || sql.contains("duckdb_");
+        for (HistoryTable table : HistoryTable.values()) {
+            if (all || words.contains(table.word())) {
+                define(table.word(), HistorySql.view(table, history.files(table.word())));
+            }
+        }
+        if (all || words.contains(HistorySql.BARS)) {
+            define(
+                    HistorySql.BARS,
+                    HistorySql.barsView(history.barFiles(HistorySql.BARS), history.files(HistoryTable.TICKS.word())));
+        }
+    }
+
+    private void define(String name, String view) throws SQLException {
+        if (!view.equals(views.get(name))) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute("DROP VIEW IF EXISTS " + name);
+                statement.execute(view);
+            }
+            views.put(name, view);
+        }
+    }
+
+    private void lock(Statement statement, List<String> writable) throws SQLException {
+        statement.execute("SET allowed_directories = "
+                + HistorySql.list(List.of(history.path().toAbsolutePath().toString())));
+        if (!writable.isEmpty()) {
+            statement.execute("SET allowed_paths = " + HistorySql.list(writable));
+        }
+        statement.execute("SET temp_directory = ''");
+        statement.execute("SET enable_external_access = false");
+        statement.execute("SET lock_configuration = true");
+    }
+}
