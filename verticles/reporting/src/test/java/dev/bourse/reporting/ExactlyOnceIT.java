@@ -13,6 +13,8 @@ import io.vertx.core.Vertx;
 import io.vertx.sqlclient.Pool;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -113,6 +115,46 @@ class ExactlyOnceIT {
                     .isEqualTo((long) exchange.core().view().openOrders());
             assertThat(late.failure()).isEmpty();
         }
+    }
+
+    @Test
+    @DisplayName("until their days are older than the retention. Balances and open orders stay")
+    void oldDays() {
+        // The session begins on 5 January 2026 and ends on the next day.
+        RecordedExchange exchange =
+                new RecordedExchange(5).trade(1_000).pause(Duration.ofDays(1)).trade(1_000);
+        Vertx early = Vertx.vertx();
+        try (ReportingReader reader = WriterProcess.start(early, exchange, server.url())) {
+            awaitOutput(exchange.size());
+            assertThat(reader.failure()).isEmpty();
+        }
+        join(early.close());
+        String days = "SELECT DISTINCT tableoid::regclass::text FROM reporting.executions ORDER BY 1";
+        assertThat(texts(days)).containsExactly("reporting.executions_20260105", "reporting.executions_20260106");
+
+        exchange.pause(WriterProcess.RETENTION).trade(100);
+        try (ReportingReader late = WriterProcess.start(vertx, exchange, server.url())) {
+            awaitOutput(exchange.size());
+
+            Eventually.equal(
+                    List.of("reporting.executions_20260106", "reporting.executions_20260205"), () -> texts(days));
+            assertThat(join(Totals.in(database)).get("open"))
+                    .isEqualTo(exchange.core().view().openOrders());
+            String ledger =
+                    "(SELECT account, asset, amount FROM reporting.carried UNION ALL SELECT account, asset, amount"
+                            + " FROM reporting.ledger WHERE time >= (SELECT carried_until FROM reporting.position)) AS"
+                            + " entries";
+            assertThat(join(Totals.balances(database, ledger)))
+                    .isEqualTo(Totals.balances(exchange.core().view()));
+            assertThat(late.failure()).isEmpty();
+        }
+    }
+
+    private List<String> texts(String query) {
+        return join(database.query(query)
+                .execute()
+                .map(rows -> rows.stream().map(row -> row.getString(0)).toList())
+                .otherwise(List.of()));
     }
 
     private void awaitOutput(long number) {

@@ -6,8 +6,10 @@ import dev.bourse.exchange.output.NumberedOutputConsumer;
 import dev.bourse.exchange.output.OutputsPurgedException;
 import dev.bourse.exchange.simulation.SimulatedSession;
 import dev.bourse.exchange.state.ExchangeState;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -22,6 +24,7 @@ public final class RecordedExchange implements FollowedOutputs.Source {
     private final SimulatedSession session;
     private final List<byte[]> outputs = new ArrayList<>();
     private long deleted;
+    private long pausedMicros;
 
     /** Creates an exchange with some instruments and accounts, but without orders. */
     public RecordedExchange(long seed) {
@@ -33,11 +36,17 @@ public final class RecordedExchange implements FollowedOutputs.Source {
         for (int left = commands; left > 0; left--) {
             int length = session.next();
             long before = outputs.size();
-            apply(session.buffer(), length, START + core.commandNumber() * MICROS_BETWEEN_COMMANDS);
+            apply(session.buffer(), length, START + pausedMicros + core.commandNumber() * MICROS_BETWEEN_COMMANDS);
             outputs.stream()
                     .skip(before)
                     .forEach(output -> session.onOutput(new UnsafeBuffer(output), 0, output.length));
         }
+        return this;
+    }
+
+    /** Lets time pass before the next simulated command. */
+    public synchronized RecordedExchange pause(Duration length) {
+        pausedMicros += TimeUnit.MICROSECONDS.convert(length);
         return this;
     }
 

@@ -11,6 +11,8 @@ import java.util.Map;
 
 /** A process that writes the reports of a recorded exchange until it is killed. */
 public final class WriterProcess {
+    static final Duration RETENTION = Duration.ofDays(30);
+
     private WriterProcess() {}
 
     /** @param arguments seed, number of commands, and the address of the database */
@@ -23,8 +25,7 @@ public final class WriterProcess {
     /** Starts a writer and its reader. */
     static ReportingReader start(Vertx vertx, RecordedExchange exchange, String url) {
         Settings settings = Settings.of(Map.of("database.url", url));
-        ReportWriter writer =
-                new ReportWriter(vertx, Database.of(vertx, DatabaseOptions.from(settings)), Duration.ofDays(3_650));
+        ReportWriter writer = new ReportWriter(vertx, Database.of(vertx, DatabaseOptions.from(settings)), RETENTION);
         ReportingReader reader = ReportingReader.of(exchange, writer, Clock.SYSTEM);
         writer.start(reader::restart);
         reader.start();

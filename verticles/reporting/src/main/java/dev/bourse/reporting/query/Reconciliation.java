@@ -4,17 +4,22 @@ import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.reporting.model.Rows;
+import dev.bourse.shared.bus.Retry;
 import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.sqlclient.Tuple;
+import java.time.Duration;
 
 /**
- * Compares the balances of the exchange's newest snapshot with the sum of the ledger and with the balances in the
- * database, all after the same output.
+ * Compares the balances of the exchange with the sum of the ledger and with the balances in the database, all after the
+ * same output.
  */
 public final class Reconciliation {
+    /** The state of a new exchange is the present one, which the reports have a moment later. */
+    private static final Retry CATCH_UP = new Retry(Duration.ofMillis(100), Duration.ofMillis(500), 10);
+
     private final Vertx vertx;
     private final FollowedOutputs.Source exchange;
     private final Reports reports;
@@ -41,24 +46,29 @@ public final class Reconciliation {
     public Future<Result> compare(boolean all, int limit) {
         Future<Stated> stated = vertx.executeBlocking(this::read, false)
                 .recover(failure -> Future.failedFuture(Problem.of(
-                        ErrorCode.UNAVAILABLE,
-                        "There is no snapshot of the exchange to compare with: " + failure.getMessage())));
-        return Future.all(stated, reports.position()).compose(both -> {
-            Reports.Position position = both.resultAt(1);
-            Stated known = stated.result();
+                        ErrorCode.UNAVAILABLE, "The state of the exchange cannot be read: " + failure.getMessage())));
+        return stated.compose(known -> CATCH_UP.call(vertx, Problem.class::isInstance, () -> reached(known)))
+                .compose(known -> {
+                    Tuple values = Tuple.wrap(known.balances.arrays())
+                            .addLong(known.output)
+                            .addBoolean(all);
+                    return reports.inTransaction(connection -> connection
+                                    .preparedQuery(Queries.RECONCILIATION.formatted(limit))
+                                    .execute(values))
+                            .map(rows -> new Result(known.output, known.balances.size(), Table.of(rows)));
+                });
+    }
+
+    private Future<Stated> reached(Stated known) {
+        return reports.position().map(position -> {
             if (position.output() < known.output) {
                 throw Problem.of(
                                 ErrorCode.MODEL_BEHIND,
-                                "The reports have output " + position.output() + ", and the exchange's snapshot "
-                                        + known.output + ". Retry in a moment")
+                                "The reports have output " + position.output() + ", and the exchange " + known.output
+                                        + ". Retry in a moment")
                         .retryAfter(1);
             }
-            Tuple values =
-                    Tuple.wrap(known.balances.arrays()).addLong(known.output).addBoolean(all);
-            return reports.inTransaction(connection -> connection
-                            .preparedQuery(Queries.RECONCILIATION.formatted(limit))
-                            .execute(values))
-                    .map(rows -> new Result(known.output, known.balances.size(), Table.of(rows)));
+            return known;
         });
     }
 

@@ -5,6 +5,7 @@ import dev.bourse.exchange.snapshot.SnapshotException;
 import dev.bourse.exchange.snapshot.SnapshotReader;
 import dev.bourse.exchange.state.ExchangeState;
 import io.aeron.Aeron;
+import io.aeron.FragmentAssembler;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
 import java.util.ArrayList;
@@ -17,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Copies the state of the exchange from the newest snapshot of all nodes. A node never purges outputs after its newest
- * snapshot, so a reader can continue from this state. The nodes only read a file for it. Blocks the calling thread.
+ * snapshot, so a reader can continue from this state. The nodes only read a file for it. A new exchange has no snapshot
+ * yet, so its state is computed from its journal. Blocks the calling thread.
  */
 public final class NodeSnapshots {
     private static final Logger LOG = LoggerFactory.getLogger(NodeSnapshots.class);
@@ -25,6 +27,8 @@ public final class NodeSnapshots {
     private static final String ALIAS = "alias=snapshot";
 
     private static final int STREAM = 106;
+    private static final int JOURNAL_STREAM = 100;
+    private static final int FRAGMENTS = 100;
     private static final int EXPECTED_ORDERS = 1_000;
 
     private final Aeron aeron;
@@ -45,7 +49,8 @@ public final class NodeSnapshots {
      * Returns the state in the newest snapshot of all nodes that respond.
      *
      * @param aeron a client of the media driver, which the caller closes
-     * @throws IllegalStateException if no node has a readable snapshot. The message has the reason for each node
+     * @throws IllegalStateException if no node has a readable snapshot or journal. The message has the reason for each
+     *     node
      */
     public static ExchangeState newest(Aeron aeron, List<OutputSource> sources, long timeoutMillis) {
         return new NodeSnapshots(aeron, sources, timeoutMillis).newest();
@@ -53,6 +58,7 @@ public final class NodeSnapshots {
 
     private ExchangeState newest() {
         List<Found> found = new ArrayList<>();
+        int withoutSnapshot = 0;
         for (OutputSource source : sources) {
             try (AeronArchive archive = source.connect(aeron, timeoutNanos)) {
                 List<Recording> whole = Recording.list(archive, ALIAS, STREAM).stream()
@@ -63,11 +69,15 @@ public final class NodeSnapshots {
                     found.add(new Found(source, recording, number));
                 }
                 if (whole.isEmpty()) {
+                    withoutSnapshot++;
                     failures.add(source.name() + " has no snapshot");
                 }
             } catch (AeronException | IllegalStateException | SnapshotException unreadable) {
                 failures.add(source.name() + ": " + unreadable.getMessage());
             }
+        }
+        if (withoutSnapshot > sources.size() / 2 && found.isEmpty()) {
+            return fromJournal();
         }
         found.sort(Comparator.comparingLong(Found::number).reversed());
         for (Found each : found) {
@@ -87,6 +97,43 @@ public final class NodeSnapshots {
         throw new IllegalStateException("no node has a readable snapshot of the exchange: " + failures);
     }
 
+    private ExchangeState fromJournal() {
+        for (OutputSource source : sources) {
+            try (AeronArchive archive = source.connect(aeron, timeoutNanos)) {
+                List<Recording> journals = Recording.list(archive, "", JOURNAL_STREAM);
+                if (!journals.isEmpty() && journals.getLast().start() == 0) {
+                    return replay(archive, source, journals.getLast());
+                }
+                failures.add(source.name() + " does not have the beginning of the journal");
+            } catch (AeronException | IllegalStateException unreadable) {
+                failures.add(source.name() + ": " + unreadable.getMessage());
+            }
+        }
+        throw new IllegalStateException("no node has a readable snapshot or journal of the exchange: " + failures);
+    }
+
+    private ExchangeState replay(AeronArchive archive, OutputSource source, Recording journal) {
+        SequencedExchange exchange = new SequencedExchange(EXPECTED_ORDERS, new IgnoringListener());
+        ClusterLogReader log = new ClusterLogReader(exchange);
+        FragmentAssembler handler =
+                Replay.assembling((buffer, offset, length, header) -> log.onMessage(buffer, offset, length));
+        long end = archive.getMaxRecordedPosition(journal.id());
+        try (Replay replay = Replay.open(archive, source, journal.id(), 0, end)) {
+            long progressAt = System.nanoTime();
+            while (replay.position() < end) {
+                int fragments = replay.poll(handler, FRAGMENTS);
+                if (fragments > 0) {
+                    progressAt = System.nanoTime();
+                } else if (System.nanoTime() - progressAt > timeoutNanos) {
+                    throw new IllegalStateException(
+                            "the journal ended at position " + replay.position() + " of " + end);
+                }
+                replay.pause(fragments);
+            }
+        }
+        return exchange.view().exchangeState();
+    }
+
     /** Returns the second number of a state, after the version of its format. */
     private static long numberOf(SnapshotReader reader) {
         reader.getLong();
@@ -100,11 +147,11 @@ public final class NodeSnapshots {
         return exchange.view().exchangeState();
     }
 
-    /** Ignores answers and outputs, because the copied exchange applies no commands. */
+    /** Ignores answers and outputs, because only the state of the copy counts. */
     private static final class IgnoringListener implements SequencedExchange.Listener {
         @Override
         public void onAnswers(DirectBuffer buffer, int length, boolean refused) {
-            // No command was sent.
+            // The copy has no clients.
         }
 
         @Override

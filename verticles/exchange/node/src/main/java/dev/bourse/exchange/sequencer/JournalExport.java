@@ -2,9 +2,9 @@ package dev.bourse.exchange.sequencer;
 
 import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.access.SignedTransport;
-import dev.bourse.exchange.archive.ClusterLogReader;
 import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.journal.JournalWriter;
+import dev.bourse.exchange.output.ClusterLogReader;
 import dev.bourse.exchange.session.SequencedExchange;
 import dev.bourse.shared.config.StartFailure;
 import io.aeron.Aeron;

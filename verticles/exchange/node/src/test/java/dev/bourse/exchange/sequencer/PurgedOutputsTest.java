@@ -62,6 +62,9 @@ class PurgedOutputsTest {
             send(client, market.orders(1_000));
             client.awaitAnswers();
             long atSnapshot = client.lastOutput();
+            assertThat(linesOf(source.exchangeState()))
+                    .as("the state before the first snapshot of the node")
+                    .isEqualTo(linesOf(twin.view().exchangeState()));
             long whole;
             try (FollowedDigest first = new FollowedDigest(source, folder).readTo(atSnapshot)) {
                 first.snapshot();

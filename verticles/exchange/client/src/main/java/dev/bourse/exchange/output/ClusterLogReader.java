@@ -1,4 +1,4 @@
-package dev.bourse.exchange.archive;
+package dev.bourse.exchange.output;
 
 import dev.bourse.exchange.session.SequencedExchange;
 import io.aeron.cluster.client.AeronCluster;
