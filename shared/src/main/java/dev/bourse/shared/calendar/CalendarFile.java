@@ -31,7 +31,9 @@ final class CalendarFile {
     private final Map<LocalDate, SpecialDay> specialDays = new HashMap<>();
     private @Nullable ZoneId zone;
     private boolean nyse;
-    private int dayEnd = TradingHours.DAY;
+    /** The minute at which the day ends, 0 until it is known. */
+    private int dayEnd;
+
     private String preOpen = "";
     private int openingAuction;
     private int closingAuction;
@@ -145,6 +147,9 @@ final class CalendarFile {
             throw new IllegalArgumentException(
                     "the calendar " + name + " has no " + (days.isEmpty() ? "days" : "zone"));
         }
+        if (dayEnd == 0) {
+            dayEnd = defaultDayEnd();
+        }
         List<TradingHours.Session> parsed = sessions.stream()
                 .map(text -> text.split("-"))
                 .map(times -> new TradingHours.Session(start(times[0]), end(times[1])))
@@ -163,6 +168,19 @@ final class CalendarFile {
             throw new IllegalArgumentException("the calendar " + name + " is not allowed: " + fault);
         }
         return new TradingCalendar(name, String.join("; ", lines), inZone, days, hours, nyse, specialDays);
+    }
+
+    /** Midnight, unless trading runs through it. Then a day ends when the first phase of the next one starts. */
+    private int defaultDayEnd() {
+        if (sessions.isEmpty()) {
+            return TradingHours.DAY;
+        }
+        int first = minute(sessions.getFirst().split("-")[0]);
+        int last = minute(sessions.getLast().split("-")[1]);
+        if (first < last || first == 0) {
+            return TradingHours.DAY;
+        }
+        return preOpen.isEmpty() ? first - openingAuction : minute(preOpen);
     }
 
     /** Times at or after the end of the day are on the evening before the date. */

@@ -18,8 +18,8 @@ import java.util.Set;
 
 /**
  * The trading days and hours of a market. Each moment belongs to exactly one date, even if the market does not open on
- * it. Weeks start on Monday. Weeks and months consist of whole dates. The calendars {@code continuous} and
- * {@code us-equities} are built in, and others are read from files. Immutable.
+ * it. Weeks start on Monday. Weeks and months consist of whole dates. The calendars {@code continuous},
+ * {@code us-equities} and {@code us-futures} are built in, and others are read from files. Immutable.
  */
 public final class TradingCalendar {
     /** Trades at all times. The day ends at midnight UTC. */
@@ -27,6 +27,9 @@ public final class TradingCalendar {
 
     /** The hours of the New York Stock Exchange. */
     public static final String US_EQUITIES = "us-equities";
+
+    /** The hours of CME Globex, from 17:00 in Chicago to 16:00 on the next day. */
+    public static final String US_FUTURES = "us-futures";
 
     private final String name;
     private final String definition;
@@ -53,7 +56,7 @@ public final class TradingCalendar {
         this.specialDays = Map.copyOf(specialDays);
     }
 
-    /** A built-in calendar: {@link #CONTINUOUS} or {@link #US_EQUITIES}. */
+    /** A built-in calendar: {@link #CONTINUOUS}, {@link #US_EQUITIES} or {@link #US_FUTURES}. */
     public static TradingCalendar of(String name) {
         return CalendarFile.builtIn(name);
     }

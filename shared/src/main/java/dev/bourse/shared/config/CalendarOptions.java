@@ -8,7 +8,7 @@ import java.nio.file.Path;
 /**
  * The trading calendar, which is the same for all processes.
  *
- * @param calendar {@code calendar}: {@code continuous}, {@code us-equities} or a file
+ * @param calendar {@code calendar}: {@code continuous}, {@code us-equities}, {@code us-futures} or a file
  */
 public record CalendarOptions(TradingCalendar calendar) {
     /** Reads the option. An invalid value becomes a fault of the settings. */
@@ -19,7 +19,8 @@ public record CalendarOptions(TradingCalendar calendar) {
         } catch (IOException unreadable) {
             settings.fault(
                     "calendar",
-                    "'" + text + "' is not allowed; allowed are continuous, us-equities or a readable file");
+                    "'" + text
+                            + "' is not allowed; allowed are continuous, us-equities, us-futures or a readable file");
         } catch (IllegalArgumentException notAllowed) {
             settings.fault("calendar", String.valueOf(notAllowed.getMessage()));
         }
@@ -28,7 +29,8 @@ public record CalendarOptions(TradingCalendar calendar) {
 
     private static TradingCalendar of(String text) throws IOException {
         return switch (text) {
-            case TradingCalendar.CONTINUOUS, TradingCalendar.US_EQUITIES -> TradingCalendar.of(text);
+            case TradingCalendar.CONTINUOUS, TradingCalendar.US_EQUITIES, TradingCalendar.US_FUTURES ->
+                TradingCalendar.of(text);
             default -> {
                 Path file = Path.of(text);
                 yield TradingCalendar.parse(String.valueOf(file.getFileName()), Files.readString(file));

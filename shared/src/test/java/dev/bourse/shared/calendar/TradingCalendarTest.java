@@ -108,7 +108,7 @@ class TradingCalendarTest {
                 "zone Mars|line 1: 'zone Mars' is not allowed; allowed is a zone such as America/New_York",
                 "zone UTC\\ndays monday|the calendar x is not allowed: there is no session",
                 "zone UTC\\nsession 09:00|line 2: 'session 09:00' is not allowed; allowed is two times",
-                "zone UTC\\ndays monday\\nsession 10:00-09:00|sessions are not in order and within one day",
+                "zone UTC\\ndays monday\\nday-end 24:00\\nsession 10:00-09:00|sessions are not in order and within one day",
                 "zone UTC\\ndays monday\\nsession 09:00-09:05\\nclosing-auction 5m|is as long as the last session",
                 "zone UTC\\ndays monday\\nsession 09:00-17:00\\nearly-close 2026-01-05 08:00|the early close at 08:00",
                 "session 09:00-17:00|the calendar x has no days"
@@ -124,5 +124,21 @@ class TradingCalendarTest {
         return calendar.between(Instant.parse(after), Instant.parse(until)).stream()
                 .map(each -> each.time() + " " + each.phase() + " " + each.date() + (each.endsDay() ? " ends" : ""))
                 .toList();
+    }
+
+    @Test
+    void aFuturesDayStartsOnTheEveningBeforeEvenIfTheClockWasChanged() {
+        TradingCalendar futures = TradingCalendar.of(TradingCalendar.US_FUTURES);
+        Instant sundayOpen = Instant.parse("2025-03-09T22:00:00Z");
+        Instant mondayClose = Instant.parse("2025-03-10T21:00:00Z");
+
+        assertThat(futures.dateOf(sundayOpen))
+                .isEqualTo(futures.dateOf(mondayClose))
+                .isEqualTo("2025-03-10");
+        assertThat(futures.week(mondayClose).start()).isEqualTo(sundayOpen);
+        assertThat(futures.month(Instant.parse("2025-03-31T22:00:00Z")).start()).isEqualTo("2025-03-31T22:00:00Z");
+        assertThat(List.of(sundayOpen.minusMillis(1), sundayOpen, mondayClose.minusMillis(1), mondayClose))
+                .map(time -> futures.at(time).phase())
+                .containsExactly(DayPhase.CLOSED, DayPhase.CONTINUOUS, DayPhase.CONTINUOUS, DayPhase.CLOSED);
     }
 }
