@@ -44,6 +44,7 @@ export interface InstrumentState {
   readonly symbol: string;
   readonly time?: number;
   readonly session?: SessionState;
+  readonly quote?: { readonly bid?: string; readonly ask?: string; readonly mid?: string; readonly spread?: string };
   readonly averages?: readonly Average[];
   readonly index?: { readonly return?: number; readonly relative?: number };
   readonly ticks?: readonly RestTick[];

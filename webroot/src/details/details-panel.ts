@@ -92,6 +92,12 @@ export class DetailsPanel {
     put('d-vwap', session?.vwap === undefined ? undefined : fine(session.vwap, state));
     put('d-volume', price(session?.volume));
     put('d-trades', session?.trades?.toLocaleString('en-US'));
+    const quote = state?.quote;
+    byId('d-quote').hidden = quote === undefined;
+    put('d-bid', price(quote?.bid));
+    put('d-ask', price(quote?.ask));
+    put('d-mid', quote?.mid === undefined ? undefined : fine(quote.mid, state));
+    put('d-spread', price(quote?.spread));
     put('d-start', session?.start === undefined ? undefined : formatMinute(session.start));
     putSigned(byId('d-change'), session?.change);
     putFraction(byId('d-index'), state?.index?.return);
@@ -160,7 +166,7 @@ function fine(text: string, state: InstrumentState | undefined): string {
 /** Distance of the last price from the average, divided by the average. */
 function distance(last: string | undefined, average: string | undefined): number | undefined {
   const from = Number(average);
-  return last === undefined || average === undefined || from === 0 ? undefined : (Number(last) - from) / from;
+  return last === undefined || average === undefined || from === 0 ? undefined : (Number(last) - from) / Math.abs(from);
 }
 
 function putSigned(element: HTMLElement, text: string | undefined): void {

@@ -9,13 +9,13 @@ const FIGURE_SPACE = '\u2007';
 /** As wide as a full stop. */
 const PUNCTUATION_SPACE = '\u2008';
 
-const POWERS: readonly number[] = Array.from({ length: 16 }, (_, exponent) => 10 ** exponent);
+const POWERS: readonly number[] = Array.from({ length: 64 }, (_, exponent) => Number(`1e${exponent}`));
 
-/** `10^decimals`, exactly, for 0 to 15 decimals. */
+/** `10^decimals` for 0 to 63 decimals, exact up to 22. */
 export function scale(decimals: number): number {
   const power = POWERS[decimals];
   if (power === undefined) {
-    throw new RangeError(`decimals: ${decimals} is not an integer from 0 to 15`);
+    throw new RangeError(`decimals: ${decimals} is not an integer from 0 to 63`);
   }
   return power;
 }
@@ -27,6 +27,10 @@ export function decimalsOf(text: string): number {
 
 /** The exact decimal text of `value / 10^decimals`, with thousands separators. */
 export function formatScaled(value: number, decimals: number): string {
+  if (Math.abs(value) > Number.MAX_SAFE_INTEGER && decimals > 0) {
+    // A double has lost the last digits of such a value, so they are not shown.
+    return formatScaled(Math.round(value / 10), decimals - 1);
+  }
   const power = scale(decimals);
   const size = Math.abs(value);
   // The remainder of two doubles is exact, but their quotient is not. So only a multiple of `power` is divided.

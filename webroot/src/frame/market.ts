@@ -144,7 +144,7 @@ export class MarketWindow {
       columns.direction[place] = row[2] > before ? 1 : -1;
     }
     columns.time[place] = row[1];
-    columns.last[place] = row[2];
+    columns.last[place] = row[2] ?? Number.NaN;
     columns.open[place] = row[3] ?? Number.NaN;
     columns.high[place] = row[4] ?? Number.NaN;
     columns.low[place] = row[5] ?? Number.NaN;

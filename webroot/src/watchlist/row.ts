@@ -113,7 +113,7 @@ export class MarketRow implements RowView {
     const last = columns.last[place] as number;
     const open = columns.open[place] as number;
     const decimals = columns.priceDecimals[place] as number;
-    const text = formatAligned(last, decimals, this.decimals);
+    const text = Number.isNaN(last) ? NOTHING : formatAligned(last, decimals, this.decimals);
     this.last.set(text);
     this.showChange(last, open);
     const volume = columns.volume[place] as number;
@@ -127,7 +127,7 @@ export class MarketRow implements RowView {
   }
 
   private showChange(last: number, open: number): void {
-    const fraction = (last - open) / open;
+    const fraction = (last - open) / Math.abs(open);
     const text = Number.isFinite(fraction) ? formatPercent(fraction) : NOTHING;
     this.change.set(text);
     setClass(this.change.element, `cell change number ${wayOf(text)}`);

@@ -51,8 +51,13 @@ describe('a scaled integer', () => {
     }
   });
 
+  it('has up to 24 decimals, and only the digits that a double keeps', () => {
+    assert.equal(formatScaled(259_156_993_297_133, 20), '0.00000259156993297133');
+    assert.equal(formatScaled(Number('1234567890123456789'), 12), '1,234,567.890123457');
+  });
+
   it('rejects an invalid number of decimals', () => {
-    assert.throws(() => formatScaled(1, 16), /decimals: 16 is not an integer from 0 to 15/);
+    assert.throws(() => formatScaled(1, 64), /decimals: 64 is not an integer from 0 to 63/);
     assert.throws(() => formatScaled(1, 0.5), RangeError);
   });
 

@@ -1917,7 +1917,7 @@ paths:
               additionalProperties: false
               required: [symbol]
               properties:
-                symbol: {type: string, description: '1 to 32 letters, digits and . - _ ^ / ='}
+                symbol: {type: string, description: '1 to 64 printable ASCII characters except comma and double quote and backslash'}
                 priceDecimals: {type: integer, minimum: 0, maximum: 9, default: 2, description: 'Decimals of prices, such as 2 for cents'}
                 sizeDecimals: {type: integer, minimum: 0, maximum: 9, default: 0, description: Decimals of quantities}
                 tickSize: {type: integer, minimum: 1, maximum: 10000000000000, default: 1, description: Price step in smallest units}
@@ -3165,9 +3165,9 @@ components:
         quantity: {$ref: '#/components/schemas/Decimal', description: In units of the base asset}
         aggressor: {type: string, enum: [buy, sell, auction], description: 'Side of the order that arrived last, or auction'}
     Symbol:
-      description: a symbol of 1 to 32 letters, digits and . - _ ^ / =
+      description: a symbol of 1 to 64 printable ASCII characters except comma and double quote and backslash
       type: string
-      pattern: '^[A-Za-z0-9.\-_\^/=]{1,32}$'
+      pattern: '^[ !#-+\--\[\]-~]{1,64}$'
     State:
       type: object
       required: [symbol]
@@ -3188,6 +3188,25 @@ components:
             volume: {$ref: '#/components/schemas/Decimal', description: Traded quantity}
             vwap: {$ref: '#/components/schemas/Decimal', description: 'Average price, weighted by volume'}
             trades: {type: integer, description: Number of trades}
+        quote:
+          description: The best bid and ask. Missing without quotes
+          type: object
+          additionalProperties: false
+          properties:
+            bid: {$ref: '#/components/schemas/Decimal'}
+            bidQuantity: {$ref: '#/components/schemas/Decimal'}
+            ask: {$ref: '#/components/schemas/Decimal'}
+            askQuantity: {$ref: '#/components/schemas/Decimal'}
+            mid: {$ref: '#/components/schemas/Decimal'}
+            spread: {$ref: '#/components/schemas/Decimal'}
+        lastTrade:
+          description: The quote that was in force at the newest trade, and its aggressor
+          type: object
+          additionalProperties: false
+          properties:
+            bid: {$ref: '#/components/schemas/Decimal'}
+            ask: {$ref: '#/components/schemas/Decimal'}
+            aggressor: {type: string, enum: [buy, sell]}
         averages:
           type: array
           items:

@@ -3,9 +3,11 @@ package dev.bourse.shared.message;
 import dev.bourse.shared.indicator.BarIndicator;
 import dev.bourse.shared.indicator.IndicatorKind;
 import dev.bourse.shared.instrument.Instrument;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** The names and units of a state record's columns, for the formats that people read. */
 public final class StateColumns {
@@ -16,8 +18,14 @@ public final class StateColumns {
      *
      * @param name such as {@code session_open} or {@code maximum_20}
      * @param unit the unit of its values
+     * @param index its place in the record
      */
-    public record Column(String name, Unit unit) {}
+    public record Column(String name, Unit unit, int index) {
+        /** The exact value in a record, null if it has none. */
+        public @Nullable BigDecimal value(Instrument instrument, long[] record) {
+            return unit.value(instrument, record[StateField.DECIMALS.ordinal()], record[index]);
+        }
+    }
 
     /** The unit of a column. */
     public enum Unit {
@@ -29,9 +37,11 @@ public final class StateColumns {
         PRICE,
         /** A size. */
         SIZE,
+        /** The volume of the session, which can exceed a long. */
+        VOLUME,
         /** A percentage with {@link IndicatorKind#PERCENT_DECIMALS} decimals. */
         PERCENT,
-        /** A price with {@link StateField#FINE_DECIMALS} more decimals. */
+        /** A price with up to {@link StateField#FINE_DECIMALS} more decimals. */
         FINE;
 
         /** Whether values are decimal numbers. Otherwise, they are whole numbers. */
@@ -39,52 +49,63 @@ public final class StateColumns {
             return this != NUMBER && this != TIME;
         }
 
-        /** The decimals of this unit's values. */
-        public int decimals(Instrument instrument) {
+        /** The decimals of this unit's values in a record with this {@link StateField#DECIMALS}. */
+        public int decimals(Instrument instrument, long packed) {
+            Scale scale = StateDecimals.scale(instrument, packed);
             return switch (this) {
                 case NUMBER, TIME -> 0;
                 case PERCENT -> IndicatorKind.PERCENT_DECIMALS;
-                case PRICE -> instrument.priceDecimals();
-                case SIZE -> instrument.sizeDecimals();
-                case FINE -> instrument.priceDecimals() + StateField.FINE_DECIMALS;
+                case PRICE -> scale.price();
+                case SIZE -> scale.size();
+                case VOLUME -> StateDecimals.ofVolume(instrument, packed);
+                case FINE -> scale.fine();
             };
+        }
+
+        /** The exact value of a number in such a record, null for {@link StateField#ABSENT}. */
+        public @Nullable BigDecimal value(Instrument instrument, long packed, long number) {
+            if (number == StateField.ABSENT) {
+                return null;
+            }
+            BigDecimal value = BigDecimal.valueOf(number, decimals(instrument, packed));
+            return this == VOLUME ? value.add(StateDecimals.restOfVolume(instrument, packed)) : value;
         }
     }
 
     /** The columns of a layout, in its order. */
     public StateColumns(StateLayout layout) {
         for (StateField field : StateField.values()) {
-            columns.add(new Column(field.name().toLowerCase(Locale.ROOT), unit(field)));
+            columns.add(new Column(field.name().toLowerCase(Locale.ROOT), unit(field), columns.size()));
         }
         for (int lookback : layout.lookbacks()) {
             for (LookbackField field : LookbackField.values()) {
-                columns.add(new Column(field.name().toLowerCase(Locale.ROOT) + '_' + lookback, unit(field)));
+                columns.add(new Column(
+                        field.name().toLowerCase(Locale.ROOT) + '_' + lookback, unit(field), columns.size()));
             }
         }
         for (BarIndicator each : layout.indicators()) {
             each.columns()
                     .forEach(name ->
-                            columns.add(new Column(name, unit(each.indicator().kind()))));
+                            columns.add(new Column(name, unit(each.indicator().kind()), columns.size())));
         }
+        columns.remove(StateField.DECIMALS.ordinal());
     }
 
-    /** The number of columns. */
-    public int size() {
-        return columns.size();
+    /** All columns except {@link StateField#DECIMALS}. */
+    public List<Column> list() {
+        return List.copyOf(columns);
     }
 
-    /** The column at an index of the record. */
-    public Column get(int index) {
-        return columns.get(index);
-    }
-
-    private static Unit unit(StateField field) {
+    /** The unit of a field. */
+    public static Unit unit(StateField field) {
         return switch (field) {
-            case SEQUENCE, SESSION_TRADES -> Unit.NUMBER;
+            case SEQUENCE, SESSION_TRADES, LAST_SIDE, DECIMALS -> Unit.NUMBER;
             case TIME -> Unit.TIME;
-            case LAST, SESSION_OPEN, SESSION_HIGH, SESSION_LOW -> Unit.PRICE;
-            case SIZE, SESSION_VOLUME -> Unit.SIZE;
+            case LAST, SESSION_OPEN, SESSION_HIGH, SESSION_LOW, BID, ASK, SPREAD, LAST_BID, LAST_ASK -> Unit.PRICE;
+            case SIZE, BID_SIZE, ASK_SIZE -> Unit.SIZE;
+            case SESSION_VOLUME -> Unit.VOLUME;
             case SESSION_VWAP,
+                    MID,
                     AVERAGE_1M,
                     AVERAGE_5M,
                     AVERAGE_15M,

@@ -1,18 +1,18 @@
 package dev.bourse.shared.message;
 
 /**
- * The columns of a state record, in their order. Prices and sizes are in the instrument's units. Columns marked
- * <em>fine</em> are averages in price units with {@link #FINE_DECIMALS} more decimals, rounded half even. A column
- * without a value has {@link #ABSENT}.
+ * The columns of a state record, in their order. {@link #DECIMALS} defines the units of prices and sizes. Columns
+ * marked <em>fine</em> are averages in price units with up to {@link #FINE_DECIMALS} more decimals, rounded half even.
+ * A column without a value has {@link #ABSENT}.
  */
 public enum StateField {
     /** The instrument's sequence of the tick that made this state. */
     SEQUENCE,
     /** Event time of that tick, milliseconds since 1970. */
     TIME,
-    /** The price of the newest tick by event time. */
+    /** The price of the newest trade by event time. Until the first trade, the mid stands in. */
     LAST,
-    /** The size of that tick. */
+    /** The size of that trade. */
     SIZE,
     /** First price of the session. */
     SESSION_OPEN,
@@ -20,9 +20,9 @@ public enum StateField {
     SESSION_HIGH,
     /** Lowest price of the session. */
     SESSION_LOW,
-    /** Sum of sizes of the session. */
+    /** Sum of sizes of the session. If it exceeds a long, its last digits are in {@link #DECIMALS}. */
     SESSION_VOLUME,
-    /** Number of ticks of the session. */
+    /** Number of trades of the session. */
     SESSION_TRADES,
     /** Volume-weighted price of the session, <em>fine</em>. */
     SESSION_VWAP,
@@ -39,9 +39,29 @@ public enum StateField {
     /** Exponential average with the shorter period, <em>fine</em>. */
     EXPONENTIAL_SHORT,
     /** Exponential average with the longer period, <em>fine</em>. */
-    EXPONENTIAL_LONG;
+    EXPONENTIAL_LONG,
+    /** The best bid. */
+    BID,
+    /** The best ask. */
+    ASK,
+    /** The size at the best bid. */
+    BID_SIZE,
+    /** The size at the best ask. */
+    ASK_SIZE,
+    /** The middle of bid and ask, <em>fine</em>. */
+    MID,
+    /** The ask minus the bid. */
+    SPREAD,
+    /** The bid that was in force at the time of the trade of {@link #LAST}. */
+    LAST_BID,
+    /** The ask that was in force at that time. */
+    LAST_ASK,
+    /** The aggressor of that trade: 1 for the buyer, -1 for the seller. */
+    LAST_SIDE,
+    /** The decimals of the other columns, see {@link StateDecimals}. Not shown to people. */
+    DECIMALS;
 
-    /** The number of decimals that a fine column has in addition to those of the price. */
+    /** The most decimals that a fine column has in addition to those of the price. */
     public static final int FINE_DECIMALS = 4;
 
     /** Marks a column without a value. */

@@ -108,7 +108,10 @@ class TradingCalendarTest {
                 "zone Mars|line 1: 'zone Mars' is not allowed; allowed is a zone such as America/New_York",
                 "zone UTC\\ndays monday|the calendar x is not allowed: there is no session",
                 "zone UTC\\nsession 09:00|line 2: 'session 09:00' is not allowed; allowed is two times",
-                "zone UTC\\ndays monday\\nday-end 24:00\\nsession 10:00-09:00|sessions are not in order and within one day",
+                "zone UTC\\n"
+                        + "days monday\\n"
+                        + "day-end 24:00\\n"
+                        + "session 10:00-09:00|sessions are not in order and within one day",
                 "zone UTC\\ndays monday\\nsession 09:00-09:05\\nclosing-auction 5m|is as long as the last session",
                 "zone UTC\\ndays monday\\nsession 09:00-17:00\\nearly-close 2026-01-05 08:00|the early close at 08:00",
                 "session 09:00-17:00|the calendar x has no days"

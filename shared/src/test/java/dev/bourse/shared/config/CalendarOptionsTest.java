@@ -25,7 +25,8 @@ class CalendarOptionsTest {
         Settings settings = Settings.of(Map.of("calendar", "us-stocks"));
         assertThat(CalendarOptions.from(settings).calendar()).isEqualTo(TradingCalendar.of("continuous"));
         assertThat(settings.faults())
-                .containsExactly("calendar: 'us-stocks' is not allowed; allowed are continuous, us-equities," + " us-futures or a readable file");
+                .containsExactly("calendar: 'us-stocks' is not allowed; allowed are continuous, us-equities,"
+                        + " us-futures or a readable file");
     }
 
     private static CalendarOptions read(String text) {

@@ -7,7 +7,6 @@ import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.StateBatch;
 import dev.bourse.shared.message.StateColumns;
-import dev.bourse.shared.message.StateField;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.util.Map;
@@ -51,13 +50,12 @@ final class LiveStates {
 
     private static Map<String, String> state(StateBatch batch, int index, StateColumns columns, Instrument instrument) {
         Map<String, String> state = new TreeMap<>(Map.of("symbol", instrument.symbol()));
-        for (int column = 0; column < columns.size(); column++) {
-            long value = batch.value(index, column);
-            if (value != StateField.ABSENT) {
-                int decimals = columns.get(column).unit().decimals(instrument);
-                state.put(
-                        columns.get(column).name(),
-                        BigDecimal.valueOf(value, decimals).toPlainString());
+        long[] record = new long[batch.layout().stride()];
+        batch.copyRecord(index, record, 0);
+        for (StateColumns.Column column : columns.list()) {
+            BigDecimal value = column.value(instrument, record);
+            if (value != null) {
+                state.put(column.name(), value.toPlainString());
             }
         }
         state.computeIfPresent("time", (name, millis) -> millis + "000");

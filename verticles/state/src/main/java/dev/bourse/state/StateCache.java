@@ -6,7 +6,6 @@ import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.BatchHeader;
 import dev.bourse.shared.message.StateBatch;
 import dev.bourse.shared.message.StateColumns;
-import dev.bourse.shared.message.StateField;
 import dev.bourse.state.partition.StatePartition;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -22,14 +21,14 @@ final class StateCache implements CacheSource {
     private final StatePartition partition;
     private final BooleanSupplier upToDate;
     private final Supplier<BatchHeader> last;
-    private final StateColumns columns;
+    private final List<StateColumns.Column> columns;
 
     /** @param last the header of the newest batch of states */
     StateCache(StatePartition partition, BooleanSupplier upToDate, Supplier<BatchHeader> last) {
         this.partition = partition;
         this.upToDate = upToDate;
         this.last = last;
-        this.columns = new StateColumns(partition.layout());
+        this.columns = new StateColumns(partition.layout()).list();
     }
 
     @Override
@@ -55,7 +54,7 @@ final class StateCache implements CacheSource {
     @Override
     public void write(long after, CacheUpdate update) {
         StateBatch changed = partition.changedAfter(after).batch(last.get());
-        long[] record = new long[columns.size()];
+        long[] record = new long[partition.layout().stride()];
         for (int i = 0; i < changed.size(); i++) {
             changed.copyRecord(i, record, 0);
             put(partition.find(changed.instrument(i)).orElseThrow().instrument(), record, update);
@@ -70,12 +69,13 @@ final class StateCache implements CacheSource {
                 .append("{\"symbol\":\"")
                 .append(instrument.symbol())
                 .append('"');
-        for (int i = 0; i < record.length; i++) {
-            if (record[i] == StateField.ABSENT) {
+        for (StateColumns.Column column : columns) {
+            BigDecimal number = column.value(instrument, record);
+            if (number == null) {
                 continue;
             }
-            StateColumns.Column column = columns.get(i);
-            String value = text(record[i], column.unit(), instrument);
+            String value =
+                    (column.unit() == StateColumns.Unit.TIME ? number.movePointRight(3) : number).toPlainString();
             fields.add(column.name());
             fields.add(value);
             boolean decimal = column.unit().isDecimal();
@@ -83,14 +83,5 @@ final class StateCache implements CacheSource {
             document.append(value).append(decimal ? "\"" : "");
         }
         update.put(instrument.symbol(), fields, document.append('}').toString());
-    }
-
-    private static String text(long value, StateColumns.Unit unit, Instrument instrument) {
-        return switch (unit) {
-            case NUMBER -> String.valueOf(value);
-            case TIME -> String.valueOf(value * 1_000);
-            case PRICE, PERCENT, SIZE, FINE ->
-                BigDecimal.valueOf(value, unit.decimals(instrument)).toPlainString();
-        };
     }
 }

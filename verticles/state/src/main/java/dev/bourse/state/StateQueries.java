@@ -8,6 +8,7 @@ import dev.bourse.shared.message.LookbackField;
 import dev.bourse.shared.message.StateBatch;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.StateLayout;
+import dev.bourse.state.bar.ScaledTrade;
 import dev.bourse.state.index.IndexAssembler;
 import dev.bourse.state.index.IndexPartial;
 import dev.bourse.state.instrument.InstrumentState;
@@ -105,25 +106,26 @@ final class StateQueries {
         JsonObject answer = new JsonObject()
                 .put("instrument", state.instrument().id())
                 .put("symbol", state.instrument().symbol())
-                .put("priceDecimals", state.instrument().priceDecimals())
-                .put("sizeDecimals", state.instrument().sizeDecimals())
-                .put("fineDecimals", state.instrument().priceDecimals() + StateField.FINE_DECIMALS)
+                .put("priceDecimals", state.scale().price())
+                .put("sizeDecimals", state.scale().size())
+                .put("fineDecimals", state.scale().fine())
                 .put("exponentialShort", rules.shortTicks() + " ticks")
                 .put("exponentialLong", rules.longTicks() + " ticks")
                 .put("fields", new JsonObject())
                 .put("ticks", new JsonArray());
-        if (!state.hasTicks()) {
+        if (state.sequence() == 0) {
             return answer;
         }
         long[] record = new long[partition.layout().stride()];
         state.write(record, 0);
         JsonArray ticks = new JsonArray();
-        state.forEachTick(
-                rules.ticks(), (sequence, time, price, size) -> ticks.add(JsonArray.of(sequence, time, price, size)));
-        answer.put("sessionStart", state.sessionStart())
-                .put("missing", state.missing())
-                .put("fields", fields(record))
-                .put("ticks", ticks);
+        for (ScaledTrade trade : state.newestTrades()) {
+            ticks.add(JsonArray.of(ticks.size(), trade.time(), trade.price(), trade.size()));
+        }
+        if (state.hasTicks()) {
+            answer.put("sessionStart", state.sessionStart());
+        }
+        answer.put("missing", state.missing()).put("fields", fields(record)).put("ticks", ticks);
         index(record, index).ifPresent(found -> answer.put("index", found));
         return answer;
     }
@@ -149,7 +151,7 @@ final class StateQueries {
     }
 
     private static Optional<JsonObject> index(long[] record, long index) {
-        if (index == StateField.ABSENT) {
+        if (index == StateField.ABSENT || record[StateField.SESSION_OPEN.ordinal()] <= 0) {
             return Optional.empty();
         }
         double universe = (double) (index - IndexAssembler.BASE) / IndexAssembler.BASE;

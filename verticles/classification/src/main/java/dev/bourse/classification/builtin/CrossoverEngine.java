@@ -7,6 +7,7 @@ import dev.bourse.classification.engine.RuleResult;
 import dev.bourse.classification.engine.StateView;
 import dev.bourse.classification.payload.TextPayload;
 import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.Scale;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.StateLayout;
 import java.io.IOException;
@@ -85,10 +86,10 @@ public final class CrossoverEngine extends ConfiguredEngine<CrossoverEngine.Sett
 
     @Override
     Rule rule(Setting setting, Instrument instrument, StateLayout layout) {
-        return new CrossoverRule(setting.shorter(), setting.longer(), instrument.priceDecimals());
+        return new CrossoverRule(setting.shorter(), setting.longer(), instrument);
     }
 
-    private record CrossoverRule(StateField shorter, StateField longer, int priceDecimals) implements Rule {
+    private record CrossoverRule(StateField shorter, StateField longer, Instrument instrument) implements Rule {
         @Override
         public void evaluate(StateView state, RuleResult ruleResult) {
             long fast = state.value(shorter);
@@ -96,16 +97,17 @@ public final class CrossoverEngine extends ConfiguredEngine<CrossoverEngine.Sett
             if (fast == slow || fast == StateField.ABSENT || slow == StateField.ABSENT) {
                 ruleResult.unknown();
             } else {
-                ruleResult.is(fast > slow ? ABOVE : BELOW, Parameters.ratio(Math.abs(fast - slow), slow));
+                ruleResult.is(fast > slow ? ABOVE : BELOW, Math.abs(Parameters.ratio(fast, slow, Math.abs(slow), 0)));
             }
         }
 
         @Override
         public void inputs(StateView state, Inputs inputs) {
-            int fineDecimals = priceDecimals + StateField.FINE_DECIMALS;
-            inputs.input("last", state.value(StateField.LAST), priceDecimals);
-            inputs.input("short", state.value(shorter), fineDecimals);
-            inputs.input("long", state.value(longer), fineDecimals);
+            Scale scale = state.scale(instrument);
+
+            inputs.input("last", state.value(StateField.LAST), scale.price());
+            inputs.input("short", state.value(shorter), scale.fine());
+            inputs.input("long", state.value(longer), scale.fine());
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.bourse.classification.builtin;
 
 import dev.bourse.shared.instrument.Decimals;
+import java.math.BigInteger;
 
 /** Parses the parameters of engines. */
 final class Parameters {
@@ -33,8 +34,22 @@ final class Parameters {
                 + Decimals.format(least, 4) + " to " + Decimals.format(most, 4));
     }
 
-    /** Returns {@code part / whole} in 1/10,000, rounded towards 0. {@code whole} must be above 0. */
-    static long ratio(long part, long whole) {
-        return Math.abs(part) <= Long.MAX_VALUE / 10_000 ? part * 10_000 / whole : part / Math.max(1, whole / 10_000);
+    /**
+     * Returns {@code (to - from) / (top - bottom)} in 1/10,000, rounded towards 0 and limited to a long. A divisor of 0
+     * counts as 1.
+     */
+    static long ratio(long to, long from, long top, long bottom) {
+        boolean differencesFit = (to ^ from) >= 0 && (top ^ bottom) >= 0;
+        if (differencesFit && Math.abs(to - from) <= Long.MAX_VALUE / 10_000) {
+            return (to - from) * 10_000 / Math.max(1, top - bottom);
+        }
+        BigInteger ratio = difference(to, from)
+                .multiply(BigInteger.valueOf(10_000))
+                .divide(difference(top, bottom).max(BigInteger.ONE));
+        return ratio.abs().bitLength() < Long.SIZE ? ratio.longValue() : ratio.signum() * Long.MAX_VALUE;
+    }
+
+    private static BigInteger difference(long left, long right) {
+        return BigInteger.valueOf(left).subtract(BigInteger.valueOf(right));
     }
 }

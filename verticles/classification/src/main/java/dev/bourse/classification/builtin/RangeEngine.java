@@ -8,6 +8,7 @@ import dev.bourse.classification.engine.StateView;
 import dev.bourse.classification.payload.TextPayload;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.LookbackField;
+import dev.bourse.shared.message.Scale;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.StateLayout;
 import java.io.IOException;
@@ -68,10 +69,10 @@ public final class RangeEngine extends ConfiguredEngine<RangeEngine.Setting> {
                 layout.column(setting.lookback(), LookbackField.MAXIMUM),
                 layout.column(setting.lookback(), LookbackField.MINIMUM),
                 setting.margin(),
-                instrument.priceDecimals());
+                instrument);
     }
 
-    private record RangeRule(int maximumColumn, int minimumColumn, int margin, int decimals) implements Rule {
+    private record RangeRule(int maximumColumn, int minimumColumn, int margin, Instrument instrument) implements Rule {
         @Override
         public void evaluate(StateView state, RuleResult ruleResult) {
             long last = state.value(StateField.LAST);
@@ -79,20 +80,29 @@ public final class RangeEngine extends ConfiguredEngine<RangeEngine.Setting> {
             long minimum = state.value(minimumColumn);
             if (maximum == StateField.ABSENT) {
                 ruleResult.unknown();
-            } else if (last > maximum + maximum * margin / 10_000) {
-                ruleResult.is(NEW_HIGH, Parameters.ratio(last - maximum, maximum));
-            } else if (last < minimum - minimum * margin / 10_000) {
-                ruleResult.is(NEW_LOW, Parameters.ratio(minimum - last, minimum));
+            } else if (isBeyond(last, maximum, maximum)) {
+                ruleResult.is(NEW_HIGH, Parameters.ratio(last, maximum, Math.abs(maximum), 0));
+            } else if (isBeyond(minimum, last, minimum)) {
+                ruleResult.is(NEW_LOW, Parameters.ratio(minimum, last, Math.abs(minimum), 0));
             } else {
-                ruleResult.is(INSIDE, maximum == minimum ? 5_000 : Parameters.ratio(last - minimum, maximum - minimum));
+                ruleResult.is(INSIDE, maximum == minimum ? 5_000 : Parameters.ratio(last, minimum, maximum, minimum));
             }
+        }
+
+        /** Whether one price is above another by more than the margin of the bound. */
+        private boolean isBeyond(long higher, long lower, long bound) {
+            long size = Math.abs(bound);
+            return higher > lower
+                    && Long.compareUnsigned(higher - lower, size / 10_000 * margin + size % 10_000 * margin / 10_000)
+                            > 0;
         }
 
         @Override
         public void inputs(StateView state, Inputs inputs) {
-            inputs.input("last", state.value(StateField.LAST), decimals);
-            inputs.input("maximum", state.value(maximumColumn), decimals);
-            inputs.input("minimum", state.value(minimumColumn), decimals);
+            Scale scale = state.scale(instrument);
+            inputs.input("last", state.value(StateField.LAST), scale.price());
+            inputs.input("maximum", state.value(maximumColumn), scale.price());
+            inputs.input("minimum", state.value(minimumColumn), scale.price());
         }
     }
 }

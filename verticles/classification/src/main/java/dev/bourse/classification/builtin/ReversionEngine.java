@@ -6,8 +6,11 @@ import dev.bourse.classification.engine.Rule;
 import dev.bourse.classification.engine.RuleResult;
 import dev.bourse.classification.engine.StateView;
 import dev.bourse.classification.payload.TextPayload;
+import dev.bourse.shared.instrument.Decimals;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.LookbackField;
+import dev.bourse.shared.message.Scale;
+import dev.bourse.shared.message.StateDecimals;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.StateLayout;
 import java.io.IOException;
@@ -69,11 +72,11 @@ public final class ReversionEngine extends ConfiguredEngine<ReversionEngine.Sett
                 layout.column(setting.lookback(), LookbackField.MEAN),
                 layout.column(setting.lookback(), LookbackField.DEVIATION),
                 setting.threshold(),
-                instrument.priceDecimals());
+                instrument);
     }
 
-    private record ReversionRule(int meanColumn, int deviationColumn, long threshold, int decimals) implements Rule {
-        private static final long FINE = 10_000;
+    private record ReversionRule(int meanColumn, int deviationColumn, long threshold, Instrument instrument)
+            implements Rule {
 
         @Override
         public void evaluate(StateView state, RuleResult ruleResult) {
@@ -82,8 +85,8 @@ public final class ReversionEngine extends ConfiguredEngine<ReversionEngine.Sett
                 ruleResult.unknown();
                 return;
             }
-            long distance = state.value(StateField.LAST) * FINE - mean;
-            long score = score(distance, state.value(deviationColumn));
+            long fine = Decimals.power(StateDecimals.fineDigits(state.value(StateField.DECIMALS)));
+            long score = score(state.value(StateField.LAST) * fine, mean, state.value(deviationColumn));
             if (score >= threshold) {
                 ruleResult.is(HIGH, score);
             } else if (score <= -threshold) {
@@ -93,18 +96,19 @@ public final class ReversionEngine extends ConfiguredEngine<ReversionEngine.Sett
             }
         }
 
-        private static long score(long distance, long deviation) {
+        private static long score(long last, long mean, long deviation) {
             if (deviation == 0) {
-                return Long.signum(distance) * FARTHEST;
+                return Long.compare(last, mean) * FARTHEST;
             }
-            return Math.clamp(Parameters.ratio(distance, deviation), -FARTHEST, FARTHEST);
+            return Math.clamp(Parameters.ratio(last, mean, deviation, 0), -FARTHEST, FARTHEST);
         }
 
         @Override
         public void inputs(StateView state, Inputs inputs) {
-            inputs.input("last", state.value(StateField.LAST), decimals);
-            inputs.input("mean", state.value(meanColumn), decimals + StateField.FINE_DECIMALS);
-            inputs.input("deviation", state.value(deviationColumn), decimals + StateField.FINE_DECIMALS);
+            Scale scale = state.scale(instrument);
+            inputs.input("last", state.value(StateField.LAST), scale.price());
+            inputs.input("mean", state.value(meanColumn), scale.fine());
+            inputs.input("deviation", state.value(deviationColumn), scale.fine());
         }
     }
 }

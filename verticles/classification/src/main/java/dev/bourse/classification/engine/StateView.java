@@ -1,6 +1,9 @@
 package dev.bourse.classification.engine;
 
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.Scale;
 import dev.bourse.shared.message.StateBatch;
+import dev.bourse.shared.message.StateDecimals;
 import dev.bourse.shared.message.StateField;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +38,11 @@ public final class StateView {
     /** The value of a column. {@link dev.bourse.shared.message.StateLayout} numbers the columns. */
     public long value(int column) {
         return record[at + column];
+    }
+
+    /** The decimals of the values. They can be more than those of the instrument, and can change with each record. */
+    public Scale scale(Instrument instrument) {
+        return StateDecimals.scale(instrument, value(StateField.DECIMALS));
     }
 
     /** Shows this part of the market in addition to the record. */

@@ -150,7 +150,7 @@ public final class ModelEvaluator implements BatchEngine {
 
         @Override
         public int decimals(int row, int input) {
-            return bound.get(input).decimals(show(row), market, universe);
+            return bound.get(input).decimals(show(row), view, others, market, universe);
         }
 
         Signal signal(int row, String signalClass, long strength) {

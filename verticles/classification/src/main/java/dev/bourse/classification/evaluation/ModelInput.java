@@ -4,10 +4,10 @@ import dev.bourse.classification.engine.StateView;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.Universe;
 import dev.bourse.shared.message.StateColumns;
+import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.StateLayout;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * An input of a model, which is a column of a state. {@code last} belongs to the state that is evaluated, and
@@ -46,9 +46,10 @@ record ModelInput(String name, Optional<String> symbol, String column) {
         }
 
         /** The decimals of the values, or 0 if the other instrument is unknown. Then it has no values either. */
-        int decimals(Instrument own, List<String> symbols, Universe universe) {
+        int decimals(Instrument own, StateView state, StateView[] others, List<String> symbols, Universe universe) {
             Optional<Instrument> instrument = market < 0 ? Optional.of(own) : universe.bySymbol(symbols.get(market));
-            return instrument.map(unit::decimals).orElse(0);
+            long packed = (market < 0 ? state : others[market]).value(StateField.DECIMALS);
+            return instrument.map(known -> unit.decimals(known, packed)).orElse(0);
         }
     }
 
@@ -63,23 +64,16 @@ record ModelInput(String name, Optional<String> symbol, String column) {
             return new Bound(name, -1, -1, StateColumns.Unit.NUMBER);
         }
         StateColumns columns = new StateColumns(layout);
-        int index = IntStream.range(0, columns.size())
-                .filter(each -> columns.get(each).name().equals(column))
+        StateColumns.Column found = columns.list().stream()
+                .filter(each -> each.name().equals(column))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("the input '" + name + "' is not allowed; allowed are "
                         + PHASE + " and the columns of the states, " + names(columns)));
-        return new Bound(
-                name,
-                symbol.map(symbols::indexOf).orElse(-1),
-                index,
-                columns.get(index).unit());
+        return new Bound(name, symbol.map(symbols::indexOf).orElse(-1), found.index(), found.unit());
     }
 
     private static String names(StateColumns columns) {
         return String.join(
-                ", ",
-                IntStream.range(0, columns.size())
-                        .mapToObj(each -> columns.get(each).name())
-                        .toList());
+                ", ", columns.list().stream().map(StateColumns.Column::name).toList());
     }
 }

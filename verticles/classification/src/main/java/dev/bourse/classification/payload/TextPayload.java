@@ -1,5 +1,6 @@
 package dev.bourse.classification.payload;
 
+import dev.bourse.shared.instrument.Instrument;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -94,9 +95,14 @@ public final class TextPayload {
     }
 
     private void symbol(byte[] text, int from, int length) {
+        // A symbol may have spaces, so it ends at the last one before the first parameter.
         int end = indexOf(text, ' ', from, length);
-        if (end == from || end - from > 32 || end == length) {
-            throw fault("is not 'symbol NAME name=value ...' with a name of 1 to 32 characters");
+        int parameter = indexOf(text, '=', end, length);
+        for (int at = end; at < parameter && parameter < length; at++) {
+            end = text[at] == ' ' && text[at - 1] != ' ' ? at : end;
+        }
+        if (end == from || end - from > Instrument.LONGEST_SYMBOL || end == length) {
+            throw fault("is not 'symbol NAME name=value ...' with a name of 1 to 64 characters");
         }
         String own = string(text, end + 1, length);
         Integer index = settingsByText.get(own);

@@ -46,7 +46,7 @@ final class SignalsCsv implements ClassListener, Rule.Inputs, AutoCloseable {
                 .field(versions[engine])
                 .field(classes[engine][signalClass])
                 .field(strength, STRENGTH_DECIMALS)
-                .field(state.value(StateField.LAST), instrument.priceDecimals());
+                .field(state.value(StateField.LAST), state.scale(instrument).price());
         begins = true;
         rule.inputs(state, this);
         file.endRow();

@@ -1,91 +1,157 @@
 package dev.bourse.state.arithmetic;
 
 import dev.bourse.shared.message.StateField;
+import dev.bourse.state.snapshot.StateBytesReader;
+import dev.bourse.state.snapshot.StateBytesWriter;
+import java.math.BigInteger;
 
 /**
- * An exact sum in 128 bits. Prices and sizes are at most 10^13, so a sum of their products stays exact for more than
- * 10^12 ticks. Used by one thread.
+ * An exact sum of longs and of their products, of either sign. It has 128 bits and counts their overflows. Only results
+ * near the limits are computed with allocation. Used by one thread.
  */
 public final class WideSum {
-    /**
-     * Fine units in a unit of price. Averages are in fine units, which have {@link StateField#FINE_DECIMALS} decimals
-     * more.
-     */
+    /** The largest factor of {@link #average}. */
     public static final long FINE = 10_000;
 
-    private static final long NARROW = Long.MAX_VALUE / FINE;
+    /** A number of this size can be multiplied by {@link #FINE}. */
+    private static final long NARROW = Long.MAX_VALUE / FINE - 1;
 
-    private long high;
     private long low;
+    private long high;
+    private long overflows;
+
+    /** By how many times 2^64 the sum of two longs exceeds {@code left + right}: -1, 0 or 1. */
+    public static int overflow(long left, long right) {
+        long sum = left + right;
+        return ((left ^ sum) & (right ^ sum)) < 0 ? Long.signum(right) : 0;
+    }
 
     /** Sets the sum to 0. */
     public void clear() {
-        high = 0;
         low = 0;
+        high = 0;
+        overflows = 0;
     }
 
-    /** Sets the sum to the number whose upper and lower 64 bits these are. */
-    public void set(long upperBits, long lowerBits) {
-        high = upperBits;
-        low = lowerBits;
+    /** Adds a value. */
+    public void add(long value) {
+        addWords(value >> 63, value);
     }
 
-    public long upperBits() {
-        return high;
+    /** Adds {@code carries * 2^64 + value}. See {@link #overflow}. */
+    public void add(long carries, long value) {
+        addWords(carries + (value >> 63), value);
     }
 
-    public long lowerBits() {
+    /** Subtracts {@code carries * 2^64 + value}. */
+    public void subtract(long carries, long value) {
+        add(-carries, ~value);
+        add(1);
+    }
+
+    /** Adds the product of two values. */
+    public void addProduct(long left, long right) {
+        addWords(Math.multiplyHigh(left, right), left * right);
+    }
+
+    private void addWords(long upper, long lower) {
+        low += lower;
+        long added = upper + (Long.compareUnsigned(low, lower) < 0 ? 1 : 0);
+        overflows += overflow(high, added);
+        high += added;
+    }
+
+    /** Whether {@link #longValue} is the whole sum. */
+    public boolean fitsLong() {
+        return overflows == 0 && high == low >> 63;
+    }
+
+    /** The lowest 64 bits. */
+    public long longValue() {
         return low;
     }
 
-    /** Adds a value of either sign. */
-    public void add(long value) {
-        low += value;
-        high += (value >> 63) + (Long.compareUnsigned(low, value) < 0 ? 1 : 0);
+    /** The whole sum. */
+    public BigInteger value() {
+        return BigInteger.valueOf(overflows)
+                .shiftLeft(Long.SIZE)
+                .add(BigInteger.valueOf(high))
+                .add(BigInteger.valueOf(low >>> 63))
+                .shiftLeft(Long.SIZE)
+                .add(BigInteger.valueOf(low));
     }
 
-    /** Subtracts a value that was added before. */
-    public void subtract(long value) {
-        add(-value);
+    /** Returns {@code carries * 2^64 + value}. */
+    public static BigInteger join(long carries, long value) {
+        return BigInteger.valueOf(carries).shiftLeft(Long.SIZE).add(BigInteger.valueOf(value));
     }
 
-    /** Adds the product of two numbers, neither negative. */
-    public void addProduct(long left, long right) {
-        long product = left * right;
-        low += product;
-        high += Math.multiplyHigh(left, right) + (Long.compareUnsigned(low, product) < 0 ? 1 : 0);
+    /** The carries that {@link #join} needs beside the lowest 64 bits of a number. */
+    public static long carries(BigInteger number) {
+        return number.shiftRight(Long.SIZE).longValue() + (number.longValue() >>> 63);
     }
 
-    /** Subtracts a product that was added before. */
-    public void subtractProduct(long left, long right) {
-        long product = left * right;
-        long borrow = Long.compareUnsigned(low, product) < 0 ? 1 : 0;
-        low -= product;
-        high -= Math.multiplyHigh(left, right) + borrow;
+    /** Multiplies the sum, rounded half even. */
+    public void multiply(Ratio ratio) {
+        BigInteger product = ratio.times(value());
+        low = product.longValue();
+        high = product.shiftRight(Long.SIZE).longValue();
+        overflows = carries(product.shiftRight(Long.SIZE));
     }
 
     /**
-     * The sum divided by {@code divisor}, in fine units, rounded half even.
-     *
-     * @param divisor 1 or more. The sum must not be negative, and the average is at most 10^13.
+     * Moves the sum by {@code floor((left * right - sum) * weight / 2^32)}. All numbers on the way must fit 128 bits.
      */
-    public long averageFine(long divisor) {
-        if (high == 0 && low >= 0 && low <= NARROW) {
-            return halfEven(low * FINE / divisor, low * FINE, divisor);
-        }
-        long upper = high * FINE + Math.unsignedMultiplyHigh(low, FINE);
-        long lower = low * FINE;
-        return halfEven(WideDivision.divide(upper, lower, divisor), lower, divisor);
+    public void approach(long left, long right, long weight) {
+        long target = left * right;
+        long distanceLow = target - low;
+        long distanceHigh = Math.multiplyHigh(left, right) - high - (Long.compareUnsigned(target, low) < 0 ? 1 : 0);
+        long upper = distanceHigh * weight + Math.unsignedMultiplyHigh(distanceLow, weight);
+        addWords(upper >> Integer.SIZE, (upper << Integer.SIZE) | ((distanceLow * weight) >>> Integer.SIZE));
     }
 
-    /** The average in fine units of a sum that fits a long, with a divisor of at most 10^9, rounded half even. */
-    public static long averageFine(long sum, long divisor) {
-        if (sum <= NARROW) {
-            return halfEven(sum * FINE / divisor, sum * FINE, divisor);
+    /** Takes the value of another sum. */
+    public void set(WideSum other) {
+        low = other.low;
+        high = other.high;
+        overflows = other.overflows;
+    }
+
+    /**
+     * Returns {@code sum * factor / divisor}, rounded half even, or {@link StateField#ABSENT} if that does not fit a
+     * long.
+     *
+     * @param divisor 1 or more
+     * @param factor 1 to {@link #FINE}
+     */
+    public long average(long divisor, long factor) {
+        if ((overflows | high) == 0 && low >= 0 && low <= NARROW) {
+            return halfEven(low * factor / divisor, low * factor, divisor);
         }
-        long rest = sum % divisor * FINE;
-        // FINE is even, so the whole part does not change which neighbour is the even one.
-        return sum / divisor * FINE + halfEven(rest / divisor, rest, divisor);
+        long upper = high >= 0 ? high : (low == 0 ? -high : ~high);
+        long lower = high >= 0 ? low : -low;
+        long scaledUpper = upper * factor + Math.unsignedMultiplyHigh(lower, factor);
+        if (!isNarrow() || scaledUpper >= divisor / 2) {
+            return times(Ratio.of(factor, divisor));
+        }
+        long size = halfEven(WideDivision.divide(scaledUpper, lower * factor, divisor), lower * factor, divisor);
+        return high >= 0 ? size : -size;
+    }
+
+    /** As {@link #average(long, long)}, with a divisor of any size. */
+    public long average(WideSum divisor, long factor) {
+        return divisor.fitsLong()
+                ? average(divisor.low, factor)
+                : times(new Ratio(BigInteger.valueOf(factor), divisor.value()));
+    }
+
+    private boolean isNarrow() {
+        return overflows == 0 && high <= NARROW && high >= -NARROW;
+    }
+
+    private long times(Ratio ratio) {
+        BigInteger product = ratio.times(value());
+        return product.bitLength() < Long.SIZE ? product.longValue() : StateField.ABSENT;
     }
 
     /** Rounds a quotient half even. The low 64 bits of the dividend are enough to compute the remainder. */
@@ -96,25 +162,44 @@ public final class WideSum {
     }
 
     /**
-     * The population standard deviation of {@code count} values, in fine units. This object holds the sum of their
-     * squares, {@code sum} is their sum. The variance is exact. Its root is computed in IEEE 754 doubles, which give
-     * the same result on every JVM, and rounded half even. The relative error is below 2^-50.
+     * The population standard deviation of {@code count} values, times {@code factor}. This object holds the sum of
+     * their squares, {@code sum} is their sum. The variance is exact. Its root is computed in IEEE 754 doubles, which
+     * give the same result on every JVM, and rounded half even. The relative error is below 2^-50.
      *
-     * @param sum sum of values that are each at most 10^13
      * @param count 1 to 10,000
      */
-    public long deviationFine(long sum, long count) {
+    public long deviation(WideSum sum, long count, long factor) {
+        double variance = isNarrow() && sum.fitsLong()
+                ? variance(sum.low, count)
+                : value().multiply(BigInteger.valueOf(count))
+                        .subtract(sum.value().pow(2))
+                        .doubleValue();
+        return (long) Math.rint(Math.sqrt(variance) * factor / count);
+    }
+
+    /** The variance times the square of the count. */
+    private double variance(long sum, long count) {
         long squareLow = sum * sum;
         long scaledLow = low * count;
         long scaledHigh = high * count + Math.unsignedMultiplyHigh(low, count);
         long varianceHigh =
                 scaledHigh - Math.multiplyHigh(sum, sum) - (Long.compareUnsigned(scaledLow, squareLow) < 0 ? 1 : 0);
-        long varianceLow = scaledLow - squareLow;
-        double variance = varianceHigh * 0x1p64 + unsigned(varianceLow);
-        return (long) Math.rint(Math.sqrt(variance) * FINE / count);
+        return varianceHigh * 0x1p64 + unsigned(scaledLow - squareLow);
     }
 
     private static double unsigned(long value) {
         return value >= 0 ? value : ((value >>> 1) | (value & 1)) * 2.0;
+    }
+
+    /** Writes the sum. */
+    public void write(StateBytesWriter out) {
+        out.putAll(low, high, overflows);
+    }
+
+    /** Restores a sum. */
+    public void read(StateBytesReader in) {
+        low = in.getLong();
+        high = in.getLong();
+        overflows = in.getLong();
     }
 }

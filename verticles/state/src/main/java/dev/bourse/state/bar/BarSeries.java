@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,27 +168,35 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
         return before;
     }
 
-    /** Replaces the prices and totals of each kept bar, oldest first, and computes the indicators again. */
-    final void rewrite(UnaryOperator<Bar> change, Scale newScale) {
+    /** The kept bars, oldest first. Changes to them take effect with {@link #replace}. */
+    final List<MutableBar> unpack() {
+        List<MutableBar> bars = new ArrayList<>();
         ClosedBars.Cursor cursor = closed.cursor();
+        for (MutableBar bar = new MutableBar(); cursor.next(bar); bar = new MutableBar()) {
+            bars.add(bar);
+        }
+        bars.addAll(open);
+        return bars;
+    }
+
+    /** Keeps these {@linkplain #unpack unpacked} bars only, and computes the indicators again. */
+    final void replace(List<MutableBar> bars, Scale newScale) {
+        scale = newScale;
         closed = new ClosedBars();
         if (indicators != null) {
             indicators.rewind();
         }
-        MutableBar bar = new MutableBar();
-        while (cursor.next(bar)) {
-            bar.set(change.apply(value(bar)), newScale);
+        open.retainAll(bars);
+        for (MutableBar bar : bars.subList(0, bars.size() - open.size())) {
             closed.add(bar);
             if (indicators != null) {
-                indicators.close(bar.toBar(bar.start * 1_000, newScale));
+                indicators.close(value(bar));
             }
         }
-        open.forEach(each -> each.set(change.apply(value(each)), newScale));
-        scale = newScale;
         replaced();
     }
 
-    /** Makes the indicators start with the oldest kept bar at the next {@link #rewrite}. */
+    /** Makes the indicators start with the oldest kept bar at the next {@link #replace}. */
     final void forgetEvicted() {
         if (indicators != null) {
             indicators.forgetEvicted();

@@ -62,7 +62,7 @@ final class ClosedBars {
         put(bar.soldUpper);
         put(bar.turnover - bar.close * bar.volume);
         put(bar.turnoverUpper - Math.multiplyHigh(bar.close, bar.volume));
-        put(bar.turnoverOverflows);
+        put((bar.turnoverOverflows << 1) | (bar.hasStandIn() ? 1 : 0));
         bytes[oldest.at + head] = (byte) (newMarks >> Byte.SIZE);
         bytes[oldest.at + head + 1] = (byte) newMarks;
         newestStart = bar.start;
@@ -172,7 +172,10 @@ final class ClosedBars {
             bar.soldUpper = get();
             bar.turnover = bar.close * bar.volume + get();
             bar.turnoverUpper = Math.multiplyHigh(bar.close, bar.volume) + get();
-            bar.turnoverOverflows = get();
+            long rare = get();
+            bar.turnoverOverflows = rare >> 1;
+            bar.openTime = bar.start;
+            bar.closeTime = (rare & 1) == 0 ? bar.end - 1 : Long.MIN_VALUE;
             start = bar.start;
             end = bar.end;
             close = bar.close;

@@ -6,12 +6,12 @@ import dev.bourse.shared.bar.BarSize;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.Scale;
 import dev.bourse.shared.message.TickFlags;
+import dev.bourse.state.arithmetic.Ratio;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /** The bars of all sizes of one instrument, and their indicators. Used by one thread. */
 public final class InstrumentBars {
@@ -45,19 +45,33 @@ public final class InstrumentBars {
         }
     }
 
-    /** Changes the decimals of bars and of further ticks. All prices must fit a long with them. */
-    public void rescale(Scale scale) {
+    /**
+     * Multiplies the prices and sizes of all kept bars. Further ticks have the new scale.
+     *
+     * @param split whether the values change. Indicators then start again with the oldest kept bar.
+     */
+    public void adjust(Ratio prices, Ratio sizes, Scale scale, boolean split) {
         for (BarSeries series : all) {
-            series.rewrite(UnaryOperator.identity(), scale);
+            if (split) {
+                series.forgetEvicted();
+            }
+            List<MutableBar> bars = series.unpack();
+            bars.forEach(bar -> bar.adjust(prices, sizes));
+            series.replace(bars, scale);
         }
     }
 
-    /** Adjusts all kept bars, as for a split. Indicators start again with the oldest of them. */
-    public void adjust(UnaryOperator<Bar> adjustment, Scale scale) {
+    /** Removes all bars. */
+    public void clear() {
         for (BarSeries series : all) {
             series.forgetEvicted();
-            series.rewrite(adjustment, scale);
+            series.replace(List.of(), series.scale());
         }
+    }
+
+    /** Prepares the removal of a cancelled trade. */
+    public BarCorrection cancel(ScaledTrade trade, KnownPrices keptTrades) {
+        return new BarCorrection(List.of(all), trade, keptTrades);
     }
 
     /**

@@ -3,26 +3,23 @@ package dev.bourse.state.bar;
 import dev.bourse.shared.bar.Bar;
 import dev.bourse.shared.message.Scale;
 import dev.bourse.shared.message.TickFlags;
+import dev.bourse.state.arithmetic.Ratio;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.math.RoundingMode;
 import java.util.Optional;
 
 /**
  * A bar in the units of its instrument, to which trades are added without allocation. Times are milliseconds. A sum has
  * an unsigned lower word and a signed upper one. All words are fields, so a tick touches one object for each series.
  */
-final class MutableBar {
-    /** Open and close before a trade has set them. */
-    static final long NO_PRICE = Long.MIN_VALUE;
+final class MutableBar extends Ohlc {
+
+    private static final Scale UNITS = new Scale(0, 0, 0);
 
     long start;
     long end;
-    long high;
-    long low;
-    long close;
     long trades;
     long volume;
     long volumeUpper;
@@ -31,9 +28,6 @@ final class MutableBar {
     /** Like the times of open and close, the number of ticks is only kept while the bar is open. */
     long ticks;
 
-    private long closeTime;
-    private long openTime;
-    long open;
     long bought;
     long boughtUpper;
     long sold;
@@ -45,12 +39,7 @@ final class MutableBar {
     void reset(long from, long until) {
         start = from;
         end = until;
-        open = NO_PRICE;
-        close = NO_PRICE;
-        high = Long.MIN_VALUE;
-        low = Long.MAX_VALUE;
-        openTime = Long.MAX_VALUE;
-        closeTime = Long.MIN_VALUE;
+        clear();
         ticks = 0;
         trades = 0;
         volume = 0;
@@ -67,24 +56,7 @@ final class MutableBar {
     /** Adds a trade. Trades with the same time count in the order of their arrival. */
     void add(long time, long price, long size, int flags) {
         ticks++;
-        if (TickFlags.setsHighLow(flags)) {
-            high = Math.max(high, price);
-            low = Math.min(low, price);
-        }
-        if (TickFlags.setsLast(flags)) {
-            if (time >= closeTime) {
-                close = price;
-                closeTime = time;
-            }
-            if (time < openTime) {
-                open = price;
-                openTime = time;
-            }
-        } else if (close == NO_PRICE && TickFlags.setsHighLow(flags)) {
-            // Stands in until a trade may set open and close.
-            open = price;
-            close = price;
-        }
+        add(time, price, flags);
         if (TickFlags.countsVolume(flags)) {
             count(price, size, flags);
         }
@@ -146,59 +118,85 @@ final class MutableBar {
         return new BigDecimal(units, decimals);
     }
 
-    /** Takes the prices and totals of a bar, rounded half even to the scale. The prices must fit a long. */
-    void set(Bar bar, Scale scale) {
-        if (bar.prices().isPresent()) {
-            Bar.Prices prices = bar.prices().get();
-            open = units(prices.open(), scale.price()).longValueExact();
-            high = units(prices.high(), scale.price()).longValueExact();
-            low = units(prices.low(), scale.price()).longValueExact();
-            close = units(prices.close(), scale.price()).longValueExact();
-        } else {
-            long count = ticks;
-            reset(start, end);
-            ticks = count;
-        }
-        Bar.Totals totals = bar.totals();
-        trades = totals.trades();
-        BigInteger sum = units(totals.volume(), scale.size());
-        volume = sum.longValue();
-        volumeUpper = upperWord(sum);
-        sum = units(totals.buyVolume(), scale.size());
-        bought = sum.longValue();
-        boughtUpper = upperWord(sum);
-        sum = units(totals.sellVolume(), scale.size());
-        sold = sum.longValue();
-        soldUpper = upperWord(sum);
-        sum = units(totals.turnover(), scale.price() + scale.size());
+    /** Whether the bar can have this trade. */
+    boolean mayContain(ScaledTrade trade) {
+        int flags = trade.flags();
+        boolean hasSize = volumeUpper > 0 || Long.compareUnsigned(volume, trade.size()) >= 0;
+        return (!TickFlags.setsHighLow(flags) || (trade.price() >= low && trade.price() <= high))
+                && (!TickFlags.countsVolume(flags) || hasSize)
+                && (!TickFlags.countsAsTrade(flags) || trades > 0);
+    }
+
+    /** Whether no trade counts in the bar. */
+    boolean isEmpty() {
+        return close == NO_PRICE && (trades | volume | volumeUpper) == 0;
+    }
+
+    /** Takes a trade out of the totals. */
+    void subtract(ScaledTrade trade) {
+        ticks--;
+        MutableBar single = new MutableBar();
+        single.add(trade.time(), trade.price(), trade.size(), trade.flags());
+        trades -= single.trades;
+        Bar.Totals own = toBar(0, UNITS).totals();
+        Bar.Totals less = single.toBar(0, UNITS).totals();
+        setSums(
+                remainder(own.volume(), less.volume()),
+                remainder(own.buyVolume(), less.buyVolume()),
+                remainder(own.sellVolume(), less.sellVolume()),
+                own.turnover().subtract(less.turnover()).unscaledValue());
+    }
+
+    /**
+     * Multiplies all prices and sizes. The turnover follows the rounding of the volume, so that it does not move the
+     * VWAP.
+     */
+    void adjust(Ratio prices, Ratio sizes) {
+        Bar.Totals own = toBar(0, UNITS).totals();
+        BigInteger before = own.volume().unscaledValue();
+        Ratio rounded = before.signum() == 0 ? sizes : new Ratio(sizes.times(before), before);
+        setSums(
+                sizes.times(before),
+                sizes.times(own.buyVolume().unscaledValue()),
+                sizes.times(own.sellVolume().unscaledValue()),
+                prices.times(rounded).times(own.turnover().unscaledValue()));
+        adjust(prices);
+    }
+
+    private void setSums(BigInteger all, BigInteger buys, BigInteger sells, BigInteger sum) {
+        volume = all.longValue();
+        volumeUpper = upperWord(all);
+        bought = buys.longValue();
+        boughtUpper = upperWord(buys);
+        sold = sells.longValue();
+        soldUpper = upperWord(sells);
         turnover = sum.longValue();
         turnoverUpper = upperWord(sum);
         turnoverOverflows = upperWord(sum.shiftRight(Long.SIZE)) + (turnoverUpper >>> 63);
     }
 
-    private static BigInteger units(BigDecimal value, int decimals) {
-        return value.setScale(decimals, RoundingMode.HALF_EVEN).unscaledValue();
+    private static BigInteger remainder(BigDecimal volume, BigDecimal cancelled) {
+        return volume.subtract(cancelled).unscaledValue().max(BigInteger.ZERO);
     }
 
     private static long upperWord(BigInteger value) {
         return value.shiftRight(Long.SIZE).longValue();
     }
 
-    void write(StateBytesWriter out) {
-        out.putAll(start, end, open, high, low, close, openTime, closeTime, ticks, trades);
+    @Override
+    public void write(StateBytesWriter out) {
+        super.write(out);
+        out.putAll(start, end, ticks, trades);
         out.putAll(volume, volumeUpper, bought, boughtUpper, sold, soldUpper);
         out.putAll(turnover, turnoverUpper, turnoverOverflows);
     }
 
-    void read(StateBytesReader in) {
+    @Override
+    public void read(StateBytesReader in) {
+        super.read(in);
         start = in.getLong();
         end = in.getLong();
-        open = in.getLong();
-        high = in.getLong();
-        low = in.getLong();
-        close = in.getLong();
-        openTime = in.getLong();
-        closeTime = in.getLong();
+
         ticks = in.getLong();
         trades = in.getLong();
         volume = in.getLong();

@@ -34,7 +34,7 @@ public record IndexPartial(int partition, long minuteEnd, long returns, int coun
     private static void add(InstrumentState state, long minuteEnd, long[] sums) {
         long open = state.sessionOpenAt(minuteEnd - 1);
         long last = state.bars().closeBefore(minuteEnd, StateField.ABSENT);
-        if (open != StateField.ABSENT && last != StateField.ABSENT) {
+        if (open > 0 && last != StateField.ABSENT) {
             sums[0] += returnSince(open, last);
             sums[1]++;
         }

@@ -1,6 +1,7 @@
 package dev.bourse.state.instrument;
 
 import dev.bourse.shared.message.StateField;
+import dev.bourse.state.arithmetic.Ratio;
 import dev.bourse.state.arithmetic.WideSum;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;
@@ -14,11 +15,13 @@ import dev.bourse.state.snapshot.StateBytesWriter;
 final class ExponentialAverage {
     private static final int EXTRA_BITS = 5;
     private static final long UNITS = WideSum.FINE << EXTRA_BITS;
-    private static final long NONE = Long.MIN_VALUE;
+    private static final long FULL_WEIGHT = 1L << 32;
 
     private final long weight;
-    private long value = NONE;
-    private long base = NONE;
+    private final WideSum value = new WideSum();
+    private final WideSum base = new WideSum();
+    private boolean hasValue;
+    private boolean hasBase;
 
     ExponentialAverage(int period) {
         this.weight = Math.round(0x1p33 / (period + 1));
@@ -26,49 +29,52 @@ final class ExponentialAverage {
 
     /** Adds the price of the newest tick. */
     void add(long price) {
-        value = step(value, price);
+        value.approach(price, UNITS, hasValue ? weight : FULL_WEIGHT);
+        hasValue = true;
     }
 
     /** Takes the price of the oldest tick, which leaves the ring. */
     void forget(long price) {
-        base = step(base, price);
+        base.approach(price, UNITS, hasBase ? weight : FULL_WEIGHT);
+        hasBase = true;
     }
 
     /** Recomputes the average from the ticks in the ring. */
     void rebuild(TickRing ticks) {
-        long rebuilt = base;
+        value.set(base);
+        hasValue = hasBase;
         for (int position = ticks.first(); position != ticks.next(); position++) {
-            rebuilt = step(rebuilt, ticks.price(position));
+            add(ticks.price(position));
         }
-        value = rebuilt;
     }
 
-    /** The average in fine units, {@link StateField#ABSENT} before the first tick. */
-    long average() {
-        if (value == NONE) {
+    /** Multiplies the prices that have left the ring. Call {@link #rebuild} afterwards. */
+    void adjust(Ratio prices) {
+        base.multiply(prices);
+    }
+
+    /** The average times {@code fine}, {@link StateField#ABSENT} before the first tick. */
+    long average(long fine) {
+        if (!hasValue) {
             return StateField.ABSENT;
         }
-        long floor = value >> EXTRA_BITS;
-        long rest = value & 31;
+        if (fine != WideSum.FINE || !value.fitsLong()) {
+            return value.average(UNITS, fine);
+        }
+        // The same result without a division, which is slow.
+        long floor = value.longValue() >> EXTRA_BITS;
+        long rest = value.longValue() & 31;
         return rest > 16 || (rest == 16 && (floor & 1) == 1) ? floor + 1 : floor;
     }
 
-    private long step(long from, long price) {
-        long target = price * UNITS;
-        if (from == NONE) {
-            return target;
-        }
-        long distance = target - from;
-        return from + ((Math.multiplyHigh(distance, weight) << 32) | ((distance * weight) >>> 32));
-    }
-
     void write(StateBytesWriter out) {
-        out.putLong(value);
-        out.putLong(base);
+        out.putInt(hasBase ? 1 : 0);
+        base.write(out);
     }
 
+    /** Call {@link #rebuild} afterwards. */
     void read(StateBytesReader in) {
-        value = in.getLong();
-        base = in.getLong();
+        hasBase = in.getInt() == 1;
+        base.read(in);
     }
 }

@@ -1,64 +1,76 @@
 package dev.bourse.state.instrument;
 
 import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.LookbackField;
 import dev.bourse.shared.message.Scale;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.TickFlags;
+import dev.bourse.state.arithmetic.Ratio;
+import dev.bourse.state.bar.BarCorrection;
 import dev.bourse.state.bar.InstrumentBars;
 import dev.bourse.state.bar.MarketCalendar;
+import dev.bourse.state.bar.ScaledTrade;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one instrument. It depends only on the instrument's ticks in the order of their sequences. Ticks
- * allocate nothing once the rings have grown. Used by one thread.
+ * The state of one instrument. It depends only on the instrument's ticks in the order of their sequences. Trades and
+ * quotes allocate nothing once the rings have grown. Used by one thread.
  */
 public final class InstrumentState {
-    private static final int[] WINDOW_MINUTES = {1, 5, 15, 60};
     /** The year 10000. */
     private static final long END_OF_TIME = 253_402_300_800_000L;
 
     private final Instrument instrument;
+    private final StateRules rules;
     private final MarketCalendar calendar;
-    private final long latenessMillis;
-    private final TickRing ticks;
-    private final WindowAverage[] windows;
-    private final ExponentialAverage shortAverage;
-    private final ExponentialAverage longAverage;
-    private final Lookback[] lookbacks;
+    private final Units units;
     private final InstrumentBars bars;
-    private final Session session = new Session();
+    private TradeStatistics trades;
+    private @Nullable Quotes quotes;
+    private Source source = Source.NONE;
     private long sequence;
     private long epoch;
     private long appliedSequence;
-    private long appliedTime;
-    private long newestTime = Long.MIN_VALUE;
+    private long appliedTime = StateField.ABSENT;
+    private long newestTime = -1;
+    private long newestTrade = -1;
     private long missing;
+
+    /** The origin of the last price. */
+    private enum Source {
+        NONE,
+        MIDS,
+        /** There were trades, but their conditions allow no last price. */
+        CONDITIONAL_TRADES,
+        TRADES
+    }
 
     /** The state of an instrument without ticks. The calendar is shared by all instruments of a thread. */
     public InstrumentState(Instrument instrument, StateRules rules, MarketCalendar calendar) {
         this.instrument = instrument;
+        this.rules = rules;
         this.calendar = calendar;
-        this.latenessMillis = rules.latenessMillis();
-        this.ticks = new TickRing(rules.ticks());
-        this.windows = new WindowAverage[WINDOW_MINUTES.length];
-        for (int i = 0; i < windows.length; i++) {
-            windows[i] = new WindowAverage(WINDOW_MINUTES[i] * 60_000L / rules.windowBuckets(), rules.windowBuckets());
-        }
-        this.shortAverage = new ExponentialAverage(rules.shortTicks());
-        this.longAverage = new ExponentialAverage(rules.longTicks());
-        this.lookbacks = rules.lookbacks().stream().map(Lookback::new).toArray(Lookback[]::new);
-        this.bars = new InstrumentBars(instrument, rules.bars(), calendar, latenessMillis);
+        this.trades = new TradeStatistics(rules, calendar);
+        this.bars = new InstrumentBars(instrument, rules.bars(), calendar, rules.latenessMillis());
+        this.units = new Units(instrument, this::adjust);
     }
 
     public Instrument instrument() {
         return instrument;
     }
 
-    /** Whether any tick was applied. */
+    /** The current decimals of all prices and sizes. */
+    public Scale scale() {
+        return units.scale();
+    }
+
+    /** Whether a tick has set the last price. Records are published from then on. */
     public boolean hasTicks() {
-        return newestTime != Long.MIN_VALUE;
+        return source == Source.TRADES || source == Source.MIDS;
     }
 
     /** The highest sequence seen, 0 before the first tick. */
@@ -71,9 +83,14 @@ public final class InstrumentState {
         return newestTime;
     }
 
-    /** Start of the newest tick's session. Only valid if {@link #hasTicks()}. */
+    /** Start of the newest trade's session. Only valid if {@link #hasTicks()}. */
     public long sessionStart() {
-        return session.start();
+        return trades.session().start();
+    }
+
+    /** Open of the session that contains {@code time}, {@link StateField#ABSENT} if it is not known. */
+    public long sessionOpenAt(long time) {
+        return trades.session().openAt(time);
     }
 
     /** Ticks that never arrived, by gaps in the sequences. */
@@ -85,13 +102,21 @@ public final class InstrumentState {
         return bars;
     }
 
+    /** The kept trades that set the last price, in the order of their times. */
+    public List<ScaledTrade> newestTrades() {
+        TickRing ticks = trades.ticks();
+        return IntStream.range(0, ticks.size())
+                .mapToObj(i -> ticks.trade(ticks.first() + i))
+                .toList();
+    }
+
     /**
      * Applies one tick. {@link dev.bourse.shared.message.TickBatch} defines the units.
      *
      * @param ofEpoch the epoch of the tick's batch. In a new epoch the data stage may number from 1 again. A known
      *     sequence is then no duplicate if the tick is newer than all before.
      */
-    public TickOutcome apply(long ofEpoch, long tickSequence, long time, long price, long tickSize, int flags) {
+    public TickOutcome apply(long ofEpoch, long tickSequence, long time, long price, long size, int flags) {
         if (tickSequence <= sequence && !(ofEpoch > epoch && time > newestTime)) {
             return TickOutcome.DUPLICATE;
         }
@@ -101,128 +126,143 @@ public final class InstrumentState {
         }
         sequence = tickSequence;
         epoch = ofEpoch;
-        if (!TickFlags.isTrade(flags) || !isValid(time, price, tickSize)) {
-            return TickOutcome.INVALID;
+        TickOutcome outcome = isValid(time, price, size) ? dispatch(time, price, size, flags) : TickOutcome.INVALID;
+        if (outcome.isApplied()) {
+            newestTime = Math.max(newestTime, time);
+            appliedSequence = tickSequence;
+            appliedTime = TickFlags.kind(flags) == TickFlags.CANCEL ? newestTime : time;
         }
-        if (hasTicks() && time < newestTime - latenessMillis) {
-            return TickOutcome.TOO_LATE;
-        }
-        appliedSequence = tickSequence;
-        appliedTime = time;
-        bars.add(time, price, tickSize, flags);
-        session.add(calendar, time, price, tickSize);
-        for (WindowAverage window : windows) {
-            window.add(time, price);
-        }
-        if (time >= newestTime) {
-            newestTime = time;
-            append(tickSequence, time, price, tickSize);
-            return TickOutcome.APPLIED;
-        }
-        insert(tickSequence, time, price, tickSize);
-        return TickOutcome.CORRECTED;
+        return outcome;
     }
 
-    /** Checks the values, and that the volume of the session stays below 2^63. */
-    private boolean isValid(long time, long price, long tickSize) {
+    private static boolean isValid(long time, long price, long size) {
         return time >= 0
                 && time < END_OF_TIME
                 && price >= -Instrument.MAX_PRICE
                 && price <= Instrument.MAX_PRICE
-                && tickSize >= 0
-                && tickSize <= Instrument.MAX_SIZE
-                && session.hasRoom(tickSize);
+                && size >= 0
+                && size <= Instrument.MAX_SIZE;
     }
 
-    private void append(long tickSequence, long time, long price, long tickSize) {
-        for (Lookback lookback : lookbacks) {
-            lookback.advance(ticks);
+    private TickOutcome dispatch(long time, long price, long size, int flags) {
+        int kind = TickFlags.kind(flags);
+        if (isTooLate(kind, time)) {
+            return TickOutcome.TOO_LATE;
         }
-        if (ticks.isFull()) {
-            long leaving = ticks.price(ticks.first());
-            shortAverage.forget(leaving);
-            longAverage.forget(leaving);
+        if (kind == TickFlags.SPLIT) {
+            return units.split(time, price, size) ? TickOutcome.APPLIED : TickOutcome.INVALID;
         }
-        ticks.append(tickSequence, time, price, tickSize);
-        shortAverage.add(price);
-        longAverage.add(price);
+        if (!units.convert(time, price, size, flags)) {
+            return TickOutcome.INVALID;
+        }
+        TickOutcome outcome = switch (kind) {
+            case TickFlags.TRADE -> trade(time, units.price(), units.size(), TickFlags.withoutDecimals(flags));
+            case TickFlags.BID, TickFlags.ASK -> quote(time, units.price(), units.size(), flags);
+            case TickFlags.CANCEL -> cancel(new ScaledTrade(time, units.price(), units.size(), flags));
+            default -> TickOutcome.INVALID;
+        };
+        return units.wasRounded() && outcome.isApplied() ? TickOutcome.ROUNDED : outcome;
     }
 
-    private void insert(long tickSequence, long time, long price, long tickSize) {
-        boolean full = ticks.isFull();
-        long leaving = ticks.price(ticks.first());
-        if (!ticks.insert(tickSequence, time, price, tickSize)) {
-            return;
+    private boolean isTooLate(int kind, long time) {
+        return switch (kind) {
+            case TickFlags.TRADE -> time < newestTrade - rules.latenessMillis();
+            case TickFlags.BID, TickFlags.ASK -> quotes().isOutdated(time);
+            case TickFlags.SPLIT -> time < newestTrade || units.hasSplitSince(time);
+            default -> false;
+        };
+    }
+
+    private TickOutcome trade(long time, long price, long size, int flags) {
+        if (source == Source.MIDS) {
+            trades = new TradeStatistics(rules, calendar);
+            bars.clear();
         }
-        if (full) {
-            shortAverage.forget(leaving);
-            longAverage.forget(leaving);
+        if (source != Source.TRADES) {
+            source = TickFlags.setsLast(flags) ? Source.TRADES : Source.CONDITIONAL_TRADES;
         }
-        shortAverage.rebuild(ticks);
-        longAverage.rebuild(ticks);
-        for (Lookback lookback : lookbacks) {
-            lookback.rebuild(ticks);
+        bars.add(time, price, size, flags);
+        if (trades.add(time, price, size, flags) && quotes != null) {
+            quotes.tradedAt(time);
+        }
+        newestTrade = Math.max(newestTrade, time);
+        return time == newestTrade ? TickOutcome.APPLIED : TickOutcome.CORRECTED;
+    }
+
+    private TickOutcome quote(long time, long price, long size, int flags) {
+        Quotes best = quotes();
+        if (!best.add(time, price, size, flags)) {
+            return TickOutcome.HELD;
+        }
+        if (newestTrade < 0 && TickFlags.setsLast(flags) && best.hasBothSides()) {
+            if (best.hasOddSpread()) {
+                units.refinePrices();
+            }
+            source = Source.MIDS;
+            long mid = best.mid(1);
+            bars.add(time, mid, 0, TickFlags.NO_VOLUME);
+            trades.add(time, mid, 0, TickFlags.NO_VOLUME);
+        }
+        return TickOutcome.APPLIED;
+    }
+
+    private Quotes quotes() {
+        if (quotes == null) {
+            quotes = new Quotes(rules);
+        }
+        return quotes;
+    }
+
+    /** A trade that is no longer kept is taken as the cancel describes it, if its bars can contain it. */
+    private TickOutcome cancel(ScaledTrade described) {
+        Optional<ScaledTrade> kept = trades.find(described);
+        ScaledTrade trade = kept.orElse(described);
+        BarCorrection correction = bars.cancel(trade, trades);
+        if (newestTrade < 0 || (kept.isEmpty() && !(trades.hasDropped(described) && correction.isPossible()))) {
+            return TickOutcome.UNMATCHED;
+        }
+        long lastTime = trades.ticks().newestTime();
+        trades.remove(trade);
+        if (quotes != null && trades.ticks().newestTime() != lastTime) {
+            quotes.tradedAt(trades.ticks().newestTime());
+        }
+        boolean barsExact = correction.apply();
+        boolean sessionExact = trades.session().cancel(trade, correction);
+        return barsExact && sessionExact ? TickOutcome.CORRECTED : TickOutcome.ESTIMATED;
+    }
+
+    private void adjust(Ratio prices, Ratio sizes, boolean split) {
+        trades.adjust(prices, sizes);
+        bars.adjust(prices, sizes, units.scale(), split);
+        if (quotes != null) {
+            quotes.adjust(prices, sizes);
         }
     }
 
-    /**
-     * Writes the record of the last applied tick into an array, in the columns of the rules' layout. Only valid if
-     * {@link #hasTicks()}.
-     */
+    /** Writes the record of the last applied tick into an array, in the columns of the rules' layout. */
     public void write(long[] record, int at) {
-        int newest = ticks.next() - 1;
         record[at + StateField.SEQUENCE.ordinal()] = appliedSequence;
         record[at + StateField.TIME.ordinal()] = appliedTime;
-        record[at + StateField.LAST.ordinal()] = ticks.price(newest);
-        record[at + StateField.SIZE.ordinal()] = ticks.tickSize(newest);
-        session.write(record, at);
-        record[at + StateField.AVERAGE_1M.ordinal()] = windows[0].average();
-        record[at + StateField.AVERAGE_5M.ordinal()] = windows[1].average();
-        record[at + StateField.AVERAGE_15M.ordinal()] = windows[2].average();
-        record[at + StateField.AVERAGE_60M.ordinal()] = windows[3].average();
-        record[at + StateField.EXPONENTIAL_SHORT.ordinal()] = shortAverage.average();
-        record[at + StateField.EXPONENTIAL_LONG.ordinal()] = longAverage.average();
-        int column = at + StateField.COUNT;
-        for (Lookback lookback : lookbacks) {
-            lookback.write(ticks, record, column);
-            column += LookbackField.COUNT;
+        record[at + StateField.DECIMALS.ordinal()] = units.packed();
+        if (quotes == null) {
+            Quotes.writeNone(record, at);
+        } else {
+            quotes.write(units.fine(), record, at);
         }
-        bars.write(record, column);
-    }
-
-    /** Passes the newest {@code limit} ticks to the listener, in the order of their times. */
-    public void forEachTick(int limit, TickListener listener) {
-        int from = ticks.next() - Math.min(limit, ticks.size());
-        for (int position = from; position != ticks.next(); position++) {
-            listener.tick(
-                    ticks.sequence(position), ticks.time(position), ticks.price(position), ticks.tickSize(position));
-        }
-    }
-
-    /** Receives ticks, one per call. */
-    @FunctionalInterface
-    public interface TickListener {
-        /** Receives one tick. {@link dev.bourse.shared.message.TickBatch} defines the units. */
-        void tick(long sequence, long time, long price, long size);
-    }
-
-    /** Open of the session that contains {@code time}, {@link StateField#ABSENT} if it is not known. */
-    public long sessionOpenAt(long time) {
-        return session.openAt(time);
+        bars.write(record, trades.write(units.fine(), record, at));
     }
 
     /** Writes the state. */
     public void write(StateBytesWriter out) {
-        long[] numbers = {sequence, epoch, appliedSequence, appliedTime, newestTime, missing};
-        out.putLongs(numbers, 0, numbers.length);
-        ticks.write(out);
-        for (WindowAverage window : windows) {
-            window.write(out);
-        }
-        shortAverage.write(out);
-        longAverage.write(out);
+        out.putAll(sequence, epoch, appliedSequence, appliedTime, newestTime, newestTrade, missing);
+        out.putText(source.name());
+        units.write(out);
+        trades.write(out);
         bars.write(out);
-        session.write(out);
+        out.putInt(quotes == null ? 0 : 1);
+        if (quotes != null) {
+            quotes.write(out);
+        }
     }
 
     /** Restores a state that was written under the same rules. */
@@ -232,19 +272,14 @@ public final class InstrumentState {
         appliedSequence = in.getLong();
         appliedTime = in.getLong();
         newestTime = in.getLong();
+        newestTrade = in.getLong();
         missing = in.getLong();
-        ticks.read(in);
-        for (WindowAverage window : windows) {
-            window.read(in);
-        }
-        shortAverage.read(in);
-        longAverage.read(in);
-        bars.read(in, Scale.of(instrument));
-        session.read(in);
-        for (Lookback lookback : lookbacks) {
-            if (ticks.size() > 0) {
-                lookback.rebuild(ticks);
-            }
+        source = Source.valueOf(in.getText());
+        units.read(in);
+        trades.read(in);
+        bars.read(in, units.scale());
+        if (in.getInt() == 1) {
+            quotes().read(in);
         }
     }
 }

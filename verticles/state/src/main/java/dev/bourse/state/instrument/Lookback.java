@@ -15,7 +15,7 @@ final class Lookback {
     private final WideSum squares = new WideSum();
     private final Candidates highs = new Candidates(true);
     private final Candidates lows = new Candidates(false);
-    private long sum;
+    private final WideSum sum = new WideSum();
     private int count;
 
     Lookback(int length) {
@@ -29,15 +29,15 @@ final class Lookback {
         }
     }
 
-    /** Recomputes all values after a late tick was inserted into the ring. */
+    /** Recomputes all values after ticks in the ring have changed. */
     void rebuild(TickRing ticks) {
-        sum = 0;
+        sum.clear();
         count = 0;
         squares.clear();
         highs.clear();
         lows.clear();
         int newest = ticks.next() - 1;
-        for (int position = newest - Math.min(length, newest - ticks.first()); position != newest; position++) {
+        for (int position = newest - Math.clamp(ticks.size() - 1L, 0, length); position != newest; position++) {
             enter(ticks, position);
         }
     }
@@ -46,30 +46,30 @@ final class Lookback {
         if (count == length) {
             int leaving = position - length;
             long leavingPrice = ticks.price(leaving);
-            sum -= leavingPrice;
-            squares.subtractProduct(leavingPrice, leavingPrice);
+            sum.add(-leavingPrice);
+            squares.addProduct(-leavingPrice, leavingPrice);
             highs.leave(leaving);
             lows.leave(leaving);
         } else {
             count++;
         }
         long price = ticks.price(position);
-        sum += price;
+        sum.add(price);
         squares.addProduct(price, price);
         highs.enter(ticks, position, price);
         lows.enter(ticks, position, price);
     }
 
     /** Writes the columns of {@link LookbackField}. */
-    void write(TickRing ticks, long[] record, int at) {
+    void write(TickRing ticks, long fine, long[] record, int at) {
         if (count < length) {
             Arrays.fill(record, at, at + LookbackField.COUNT, StateField.ABSENT);
             return;
         }
         record[at] = ticks.price(highs.head());
         record[at + 1] = ticks.price(lows.head());
-        record[at + 2] = WideSum.averageFine(sum, length);
-        record[at + 3] = squares.deviationFine(sum, length);
+        record[at + 2] = sum.average(length, fine);
+        record[at + 3] = squares.deviation(sum, length, fine);
     }
 
     /** Positions of the prices that are or may become the extreme of the window, oldest first. */

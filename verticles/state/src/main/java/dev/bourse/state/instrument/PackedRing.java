@@ -1,5 +1,8 @@
 package dev.bourse.state.instrument;
 
+import dev.bourse.state.arithmetic.Ratio;
+import dev.bourse.state.snapshot.StateBytesReader;
+import dev.bourse.state.snapshot.StateBytesWriter;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -57,6 +60,44 @@ final class PackedRing {
     /** Drops the oldest row. */
     void removeFirst() {
         first++;
+    }
+
+    /** Drops a row. Those before it move up by one position. */
+    void remove(int position) {
+        for (int later = position; later != first; later--) {
+            for (int column = 0; column < columns; column++) {
+                set(later, column, get(later - 1, column));
+            }
+        }
+        first++;
+    }
+
+    /** Multiplies all numbers of a column. */
+    void multiply(int column, Ratio ratio) {
+        for (int position = first; position != next; position++) {
+            set(position, column, ratio.times(get(position, column)));
+        }
+    }
+
+    /** Writes the numbers of all rows. */
+    void write(StateBytesWriter out) {
+        out.putInt(size());
+        for (int position = first; position != next; position++) {
+            for (int column = 0; column < columns; column++) {
+                out.putLong(get(position, column));
+            }
+        }
+    }
+
+    /** Replaces all rows by those that were written. */
+    void read(StateBytesReader in) {
+        clear(0);
+        for (int left = in.getInt(); left > 0; left--) {
+            append();
+            for (int column = 0; column < columns; column++) {
+                set(next - 1, column, in.getLong());
+            }
+        }
     }
 
     /** Drops all rows. The next row gets this position. */

@@ -1,75 +1,98 @@
 package dev.bourse.state.instrument;
 
 import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.message.StateDecimals;
 import dev.bourse.shared.message.StateField;
+import dev.bourse.shared.message.TickFlags;
+import dev.bourse.state.arithmetic.Ratio;
 import dev.bourse.state.arithmetic.WideSum;
+import dev.bourse.state.bar.KnownPrices;
 import dev.bourse.state.bar.MarketCalendar;
+import dev.bourse.state.bar.Ohlc;
+import dev.bourse.state.bar.ScaledTrade;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;
+import java.math.BigInteger;
 
 /**
- * The session of the newest tick: open, high, low, volume, trades and averages. A late tick of an earlier session is
+ * The session of the newest trade: open, high, low, volume, trades and averages. A late trade of an earlier session is
  * ignored. Used by one thread.
  */
 final class Session {
+    private final Ohlc range = new Ohlc();
     private final WideSum prices = new WideSum();
+    private final WideSum volume = new WideSum();
     private final WideSum notional = new WideSum();
     private long start = Long.MAX_VALUE;
     private long end = Long.MIN_VALUE;
-    private long open = StateField.ABSENT;
-    private long openTime;
-    private long high;
-    private long low;
-    private long volume;
+    private long priceCount;
     private long trades;
     private long previousStart = Long.MAX_VALUE;
     private long previousEnd = Long.MIN_VALUE;
     private long previousOpen = StateField.ABSENT;
 
-    /** Adds one tick, late or not. */
-    void add(MarketCalendar calendar, long time, long price, long tickSize) {
+    /** Adds one trade, late or not. */
+    void add(MarketCalendar calendar, long time, long price, long size, int flags) {
         if (time >= end) {
-            begin(calendar, time, price);
+            begin(calendar.of(BarSize.DAY), time);
         } else if (time < start) {
             return;
         }
-        if (time < openTime) {
-            open = price;
-            openTime = time;
-        }
-        high = Math.max(high, price);
-        low = Math.min(low, price);
-        volume += tickSize;
-        trades++;
-        prices.add(price);
-        notional.addProduct(price, tickSize);
+        range.add(time, price, flags);
+        count(1, price, size, flags);
     }
 
-    private void begin(MarketCalendar calendar, long time, long price) {
+    /** Removes a trade. Returns false if the prices are an estimate then. */
+    boolean cancel(ScaledTrade trade, KnownPrices known) {
+        if (trade.time() < start) {
+            return true;
+        }
+        count(-1, trade.price(), trade.size(), trade.flags());
+        return range.cancel(trade, known, start, end);
+    }
+
+    private void count(int sign, long price, long size, int flags) {
+        if (TickFlags.setsLast(flags)) {
+            priceCount += sign;
+            prices.add(sign * price);
+        }
+        if (TickFlags.countsVolume(flags)) {
+            trades += TickFlags.countsAsTrade(flags) ? sign : 0;
+            volume.add(sign * size);
+            notional.addProduct(price, sign * size);
+        }
+    }
+
+    private void begin(MarketCalendar.Intervals days, long time) {
         previousStart = start;
         previousEnd = end;
-        previousOpen = open;
-        MarketCalendar.Intervals days = calendar.of(BarSize.DAY);
+        previousOpen = range.open();
         start = days.start(time);
         end = days.end();
-        open = price;
-        openTime = time;
-        high = price;
-        low = price;
-        volume = 0;
+        priceCount = 0;
         trades = 0;
+        range.clear();
         prices.clear();
+        volume.clear();
         notional.clear();
     }
 
-    /** Start of the session, milliseconds since 1970. Only valid after the first tick. */
-    long start() {
-        return start;
+    /** Multiplies all prices and sizes. */
+    void adjust(Ratio ofPrices, Ratio ofSizes) {
+        range.adjust(ofPrices);
+        prices.multiply(ofPrices);
+        previousOpen = ofPrices.times(previousOpen);
+        BigInteger before = volume.value();
+        volume.multiply(ofSizes);
+        if (before.signum() > 0) {
+            // Follows the rounding of the volume, so that it does not move the VWAP.
+            notional.multiply(ofPrices.times(new Ratio(volume.value(), before)));
+        }
     }
 
-    /** Whether the session's volume stays below 2^63 with {@code tickSize} more. */
-    boolean hasRoom(long tickSize) {
-        return volume <= Long.MAX_VALUE - tickSize;
+    /** Start of the session, milliseconds since 1970. Only valid after the first trade. */
+    long start() {
+        return start;
     }
 
     /**
@@ -78,56 +101,47 @@ final class Session {
      */
     long openAt(long time) {
         if (time >= start && time < end) {
-            return open;
+            return range.open();
         }
         return time >= previousStart && time < previousEnd ? previousOpen : StateField.ABSENT;
     }
 
-    /** Writes the session's columns. */
-    void write(long[] record, int at) {
-        record[at + StateField.SESSION_OPEN.ordinal()] = open;
-        record[at + StateField.SESSION_HIGH.ordinal()] = high;
-        record[at + StateField.SESSION_LOW.ordinal()] = low;
-        record[at + StateField.SESSION_VOLUME.ordinal()] = volume;
+    /** Writes the session's columns into a record that has its decimals. Averages are multiplied by {@code fine}. */
+    void write(long fine, long[] record, int at) {
+        record[at + StateField.SESSION_OPEN.ordinal()] = range.open();
+        record[at + StateField.SESSION_HIGH.ordinal()] = range.high();
+        record[at + StateField.SESSION_LOW.ordinal()] = range.low();
+        if (volume.fitsLong()) {
+            record[at + StateField.SESSION_VOLUME.ordinal()] = volume.longValue();
+        } else {
+            StateDecimals.putVolume(volume.value(), record, at);
+        }
+        boolean hasVolume = volume.longValue() > 0 || !volume.fitsLong();
         record[at + StateField.SESSION_TRADES.ordinal()] = trades;
-        record[at + StateField.SESSION_VWAP.ordinal()] = volume == 0 ? StateField.ABSENT : notional.averageFine(volume);
-        record[at + StateField.AVERAGE_SESSION.ordinal()] = prices.averageFine(trades);
+        record[at + StateField.SESSION_VWAP.ordinal()] = hasVolume ? notional.average(volume, fine) : StateField.ABSENT;
+        record[at + StateField.AVERAGE_SESSION.ordinal()] =
+                priceCount > 0 ? prices.average(priceCount, fine) : StateField.ABSENT;
     }
 
     void write(StateBytesWriter out) {
-        long[] all = {
-            start,
-            end,
-            open,
-            openTime,
-            high,
-            low,
-            volume,
-            trades,
-            previousStart,
-            previousEnd,
-            previousOpen,
-            prices.upperBits(),
-            prices.lowerBits(),
-            notional.upperBits(),
-            notional.lowerBits()
-        };
-        out.putLongs(all, 0, all.length);
+        out.putAll(start, end, priceCount, trades, previousStart, previousEnd, previousOpen);
+        range.write(out);
+        prices.write(out);
+        volume.write(out);
+        notional.write(out);
     }
 
     void read(StateBytesReader in) {
         start = in.getLong();
         end = in.getLong();
-        open = in.getLong();
-        openTime = in.getLong();
-        high = in.getLong();
-        low = in.getLong();
-        volume = in.getLong();
+        priceCount = in.getLong();
         trades = in.getLong();
         previousStart = in.getLong();
         previousEnd = in.getLong();
         previousOpen = in.getLong();
-        prices.set(in.getLong(), in.getLong());
-        notional.set(in.getLong(), in.getLong());
+        range.read(in);
+        prices.read(in);
+        volume.read(in);
+        notional.read(in);
     }
 }

@@ -6,13 +6,29 @@ public enum TickOutcome {
     APPLIED,
     /** Applied although it is older than the newest tick, because it is within the lateness. */
     CORRECTED,
-    /** Dropped because it is older than the lateness allows. */
+    /** Applied with fewer decimals, because the finest and the largest value do not fit a long together. */
+    ROUNDED,
+    /** A cancel that was applied. The prices of a bar are an estimate, because its other trades are no longer kept. */
+    ESTIMATED,
+    /** A bid that takes effect with the ask that follows. */
+    HELD,
+    /** A cancel that was dropped because there is no such trade. */
+    UNMATCHED,
+    /**
+     * Dropped because it is older than the lateness allows, a quote before the newest one, or a split before the newest
+     * trade.
+     */
     TOO_LATE,
     /** Dropped because its sequence is not new. */
     DUPLICATE,
     /**
-     * Dropped because a value is out of range. The time must be from 1970 to 9999, the price 1 to 10^13 and the size 0
-     * to 10^13. No volume may exceed 2^63.
+     * Dropped because a value is out of range. The time must be from 1970 to 9999, and
+     * {@link dev.bourse.shared.instrument.Instrument} limits price and size.
      */
-    INVALID
+    INVALID;
+
+    /** Whether the state has changed. */
+    public boolean isApplied() {
+        return this == APPLIED || this == CORRECTED || this == ROUNDED || this == ESTIMATED;
+    }
 }

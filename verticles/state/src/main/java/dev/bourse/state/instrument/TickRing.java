@@ -1,5 +1,8 @@
 package dev.bourse.state.instrument;
 
+import dev.bourse.state.arithmetic.Ratio;
+import dev.bourse.state.bar.Ohlc;
+import dev.bourse.state.bar.ScaledTrade;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;
 
@@ -10,8 +13,9 @@ import dev.bourse.state.snapshot.StateBytesWriter;
  */
 final class TickRing {
     private static final int COLUMNS = 4;
-    /** The sequence minus the position, which is the same for all ticks if none is missing or late. */
-    private static final int RELATIVE_SEQUENCE = 0;
+    private static final long MINUTE = 60_000;
+
+    private static final int FLAGS = 0;
 
     private static final int TIME = 1;
     private static final int PRICE = 2;
@@ -19,6 +23,12 @@ final class TickRing {
 
     private final int capacity;
     private final PackedRing ring = new PackedRing(COLUMNS);
+    /** The prices of the dropped ticks in the minute of the newest one. They complete that minute after a cancel. */
+    private final Ohlc dropped = new Ohlc();
+
+    private long droppedMinute = -MINUTE;
+    private long newestDropped = -1;
+    private boolean droppedIsExact = true;
 
     TickRing(int capacity) {
         this.capacity = capacity;
@@ -42,8 +52,8 @@ final class TickRing {
         return ring.size() == capacity;
     }
 
-    long sequence(int position) {
-        return ring.get(position, RELATIVE_SEQUENCE) + position;
+    int flags(int position) {
+        return (int) ring.get(position, FLAGS);
     }
 
     long time(int position) {
@@ -58,62 +68,129 @@ final class TickRing {
         return ring.get(position, SIZE);
     }
 
+    /** The time of the newest tick, -1 if there is none. */
+    long newestTime() {
+        return size() == 0 ? -1 : time(next() - 1);
+    }
+
+    ScaledTrade trade(int position) {
+        return new ScaledTrade(time(position), price(position), tickSize(position), flags(position));
+    }
+
     /** Appends the newest tick. If the ring is full, the oldest tick is dropped. */
-    void append(long sequence, long time, long price, long tickSize) {
+    void append(long time, long price, long tickSize, int flags) {
         open();
-        put(ring.next() - 1, sequence, time, price, tickSize);
+        put(ring.next() - 1, time, price, tickSize, flags);
     }
 
     /**
      * Inserts a late tick at its place. If the ring is full, the oldest tick is dropped. Returns false if the ring is
      * full and the late tick is older than all others.
      */
-    boolean insert(long sequence, long time, long price, long tickSize) {
+    boolean insert(long time, long price, long tickSize, int flags) {
         int position = ring.next();
         while (position != ring.first() && time(position - 1) > time) {
             position--;
         }
         if (position == ring.first() && isFull()) {
+            drop(time, price, flags);
             return false;
         }
         open();
         for (int later = ring.next() - 1; later != position; later--) {
-            put(later, sequence(later - 1), time(later - 1), price(later - 1), tickSize(later - 1));
+            put(later, time(later - 1), price(later - 1), tickSize(later - 1), flags(later - 1));
         }
-        put(position, sequence, time, price, tickSize);
+        put(position, time, price, tickSize, flags);
         return true;
+    }
+
+    /** The position of the newest tick with the values of a trade, {@link #next} if there is none. */
+    int find(ScaledTrade trade) {
+        for (int position = next() - 1; position != first() - 1 && time(position) >= trade.time(); position--) {
+            if (time(position) == trade.time()
+                    && price(position) == trade.price()
+                    && tickSize(position) == trade.size()) {
+                return position;
+            }
+        }
+        return next();
+    }
+
+    /** Whether a tick with this time may have been dropped. */
+    boolean hasDropped(long time) {
+        return time <= newestDropped;
+    }
+
+    /** Removes a trade that is in the ring or was dropped. */
+    void remove(ScaledTrade trade) {
+        int position = find(trade);
+        if (position != next()) {
+            ring.remove(position);
+        } else if (trade.time() >= droppedMinute && dropped.dependsOn(trade)) {
+            dropped.withdraw(trade.price());
+            droppedIsExact = false;
+        }
+    }
+
+    /** See {@link dev.bourse.state.bar.KnownPrices#addTo}. */
+    boolean addTo(Ohlc range, long from, long until) {
+        boolean includesDropped = from <= droppedMinute && until > newestDropped;
+        if (includesDropped) {
+            range.add(dropped);
+        }
+        for (int position = first(); position != next() && time(position) < until; position++) {
+            if (time(position) >= from) {
+                range.add(time(position), price(position), flags(position));
+            }
+        }
+        return from > newestDropped || (includesDropped && from == droppedMinute && droppedIsExact);
+    }
+
+    /** Multiplies all prices and sizes. */
+    void adjust(Ratio prices, Ratio sizes) {
+        ring.multiply(PRICE, prices);
+        ring.multiply(SIZE, sizes);
+        dropped.adjust(prices);
+    }
+
+    private void drop(long time, long price, int flags) {
+        if (time >= droppedMinute + MINUTE) {
+            droppedMinute = time - time % MINUTE;
+            dropped.clear();
+            droppedIsExact = true;
+        }
+        if (time >= droppedMinute) {
+            dropped.add(time, price, flags);
+        }
+        newestDropped = Math.max(newestDropped, time);
     }
 
     private void open() {
         if (isFull()) {
+            drop(time(first()), price(first()), flags(first()));
             ring.removeFirst();
         }
         ring.append();
     }
 
-    private void put(int position, long sequence, long time, long price, long tickSize) {
-        ring.set(position, RELATIVE_SEQUENCE, sequence - position);
+    private void put(int position, long time, long price, long tickSize, int flags) {
+        ring.set(position, FLAGS, flags);
         ring.set(position, TIME, time);
         ring.set(position, PRICE, price);
         ring.set(position, SIZE, tickSize);
     }
 
     void write(StateBytesWriter out) {
-        out.putInt(first());
-        out.putInt(size());
-        for (int position = first(); position != next(); position++) {
-            out.putLong(sequence(position));
-            out.putLong(time(position));
-            out.putLong(price(position));
-            out.putLong(tickSize(position));
-        }
+        ring.write(out);
+        dropped.write(out);
+        out.putAll(droppedMinute, newestDropped, droppedIsExact ? 1 : 0);
     }
 
     void read(StateBytesReader in) {
-        ring.clear(in.getInt());
-        int size = in.getInt();
-        for (int i = 0; i < size; i++) {
-            append(in.getLong(), in.getLong(), in.getLong(), in.getLong());
-        }
+        ring.read(in);
+        dropped.read(in);
+        droppedMinute = in.getLong();
+        newestDropped = in.getLong();
+        droppedIsExact = in.getLong() == 1;
     }
 }

@@ -1,9 +1,13 @@
 package dev.bourse.state.instrument;
 
 import dev.bourse.shared.message.StateField;
+import dev.bourse.state.arithmetic.Ratio;
 import dev.bourse.state.arithmetic.WideSum;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;
+import java.math.BigInteger;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The average price over a sliding window of event time. The window consists of {@code n} buckets that are aligned to
@@ -26,6 +30,9 @@ final class WindowAverage {
     private int[] heads = new int[2];
 
     private long[] sums = new long[2];
+    /** The {@linkplain WideSum#overflow overflows} of the sums, null until there is one. */
+    private int @Nullable [] carries;
+
     private int mask = 1;
     private int first;
     private int next;
@@ -33,6 +40,7 @@ final class WindowAverage {
     private long newestFrom = Long.MIN_VALUE;
     private long newestCount;
     private long newestSum;
+    private long newestCarries;
 
     /** A window of at most 2,000 buckets, each {@code width} milliseconds wide. */
     WindowAverage(long width, int buckets) {
@@ -49,19 +57,51 @@ final class WindowAverage {
             addLate(Math.floorDiv(time, width), price);
             return;
         }
-        if (newestSum > Long.MAX_VALUE - price) {
-            // The sum would overflow, so the bucket continues in another place.
-            closeNewest();
-        }
+        newestCarries += WideSum.overflow(newestSum, price);
         newestCount++;
         newestSum += price;
         totalCount++;
         total.add(price);
     }
 
-    /** The average in fine units, {@link StateField#ABSENT} before the first tick. */
-    long average() {
-        return totalCount == 0 ? StateField.ABSENT : total.averageFine(totalCount);
+    /** Removes a tick that was added, unless it has left the window. */
+    void remove(long time, long price) {
+        long age = newestBucket - Math.floorDiv(time, width);
+        if (age == 0 && newestCount > 0) {
+            newestCarries += WideSum.overflow(newestSum, -price);
+            newestSum -= price;
+            newestCount--;
+        } else {
+            int position = first;
+            while (position != next && (age(position) != age || count(position) == 0)) {
+                position++;
+            }
+            if (position == next) {
+                return;
+            }
+            change(position, -1, -price);
+        }
+        totalCount--;
+        total.add(-price);
+    }
+
+    /** Multiplies all prices. The sum of each bucket is rounded. */
+    void adjust(Ratio prices) {
+        BigInteger newest = prices.times(WideSum.join(newestCarries, newestSum));
+        newestSum = newest.longValue();
+        newestCarries = WideSum.carries(newest);
+        total.clear();
+        total.add(newestCarries, newestSum);
+        for (int position = first; position != next; position++) {
+            BigInteger sum = prices.times(WideSum.join(carries(position), sums[position & mask]));
+            put(position, heads[position & mask], WideSum.carries(sum), sum.longValue());
+            total.add(carries(position), sum.longValue());
+        }
+    }
+
+    /** The average times {@code fine}, {@link StateField#ABSENT} without ticks. */
+    long average(long fine) {
+        return totalCount == 0 ? StateField.ABSENT : total.average(totalCount, fine);
     }
 
     private void advance(long bucket) {
@@ -74,7 +114,7 @@ final class WindowAverage {
         newestFrom = bucket * width;
         while (next != first && age(first) >= buckets) {
             totalCount -= count(first);
-            total.subtract(sums[first & mask]);
+            total.subtract(carries(first), sums[first & mask]);
             first++;
         }
     }
@@ -85,15 +125,17 @@ final class WindowAverage {
         total.clear();
         newestCount = 0;
         newestSum = 0;
+        newestCarries = 0;
     }
 
     private void closeNewest() {
         for (; newestCount > MAX_COUNT; newestCount -= MAX_COUNT) {
-            push(newestBucket, MAX_COUNT, 0);
+            push(newestBucket, MAX_COUNT, 0, 0);
         }
-        push(newestBucket, (int) newestCount, newestSum);
+        push(newestBucket, (int) newestCount, newestCarries, newestSum);
         newestCount = 0;
         newestSum = 0;
+        newestCarries = 0;
     }
 
     private void addLate(long bucket, long price) {
@@ -106,13 +148,9 @@ final class WindowAverage {
         while (position != first && age(position - 1) < age) {
             position--;
         }
-        int at = (position - 1) & mask;
-        if (position != first
-                && age(position - 1) == age
-                && count(position - 1) < MAX_COUNT
-                && sums[at] <= Long.MAX_VALUE - price) {
-            heads[at]++;
-            sums[at] += price;
+
+        if (position != first && age(position - 1) == age && count(position - 1) < MAX_COUNT) {
+            change(position - 1, 1, price);
         } else {
             insert(position, bucket, price);
         }
@@ -121,22 +159,38 @@ final class WindowAverage {
     }
 
     private void insert(int position, long bucket, long price) {
-        push(0, 0, 0);
+        push(0, 0, 0, 0);
         for (int later = next - 1; later != position; later--) {
-            heads[later & mask] = heads[(later - 1) & mask];
-            sums[later & mask] = sums[(later - 1) & mask];
+            put(later, heads[(later - 1) & mask], carries(later - 1), sums[(later - 1) & mask]);
         }
-        heads[position & mask] = head(bucket, 1);
-        sums[position & mask] = price;
+        put(position, head(bucket, 1), 0, price);
     }
 
-    private void push(long bucket, int count, long sum) {
+    private void push(long bucket, int count, long carried, long sum) {
         if (next - first > mask) {
             grow();
         }
-        heads[next & mask] = head(bucket, count);
-        sums[next & mask] = sum;
-        next++;
+        put(next++, head(bucket, count), carried, sum);
+    }
+
+    private void change(int position, int ticks, long amount) {
+        long sum = sums[position & mask];
+        put(position, heads[position & mask] + ticks, carries(position) + WideSum.overflow(sum, amount), sum + amount);
+    }
+
+    private void put(int position, int head, long carried, long sum) {
+        heads[position & mask] = head;
+        sums[position & mask] = sum;
+        if (carries == null && carried != 0) {
+            carries = new int[sums.length];
+        }
+        if (carries != null) {
+            carries[position & mask] = Math.toIntExact(carried);
+        }
+    }
+
+    private long carries(int position) {
+        return carries == null ? 0 : carries[position & mask];
     }
 
     private static int head(long bucket, int count) {
@@ -152,48 +206,43 @@ final class WindowAverage {
         return heads[position & mask] & MAX_COUNT;
     }
 
+    /** Doubles the ring. Both halves are copies of it, so each position finds its place under the new mask. */
     private void grow() {
-        int places = (mask + 1) * 2;
-        int[] grownHeads = new int[places];
-        long[] grownSums = new long[places];
-        for (int position = first; position != next; position++) {
-            grownHeads[position & (places - 1)] = heads[position & mask];
-            grownSums[position & (places - 1)] = sums[position & mask];
+        int places = mask + 1;
+        heads = Arrays.copyOf(heads, 2 * places);
+        System.arraycopy(heads, 0, heads, places, places);
+        sums = Arrays.copyOf(sums, 2 * places);
+        System.arraycopy(sums, 0, sums, places, places);
+        if (carries != null) {
+            carries = Arrays.copyOf(carries, 2 * places);
+            System.arraycopy(carries, 0, carries, places, places);
         }
-        heads = grownHeads;
-        sums = grownSums;
-        mask = places - 1;
+        mask = 2 * places - 1;
     }
 
-    /** Writes bucket, count and sum of each place, oldest first. The newest bucket is the last. */
     void write(StateBytesWriter out) {
-        out.putLong(newestFrom);
-        out.putInt(totalCount == 0 ? 0 : next - first + 1);
+        out.putAll(newestFrom, newestBucket, newestCount, newestCarries, newestSum, totalCount);
+        total.write(out);
+        out.putInt(next - first);
         for (int position = first; position != next; position++) {
-            out.putLong(newestBucket - age(position));
-            out.putLong(count(position));
+            out.putInt(heads[position & mask]);
+            out.putInt((int) carries(position));
             out.putLong(sums[position & mask]);
-        }
-        if (totalCount > 0) {
-            out.putLong(newestBucket);
-            out.putLong(newestCount);
-            out.putLong(newestSum);
         }
     }
 
     void read(StateBytesReader in) {
         newestFrom = in.getLong();
-        int size = in.getInt();
-        clear();
-        for (int i = 0; i < size; i++) {
-            if (i > 0) {
-                closeNewest();
-            }
-            newestBucket = in.getLong();
-            newestCount = in.getLong();
-            newestSum = in.getLong();
-            totalCount += newestCount;
-            total.add(newestSum);
+        newestBucket = in.getLong();
+        newestCount = in.getLong();
+        newestCarries = in.getLong();
+        newestSum = in.getLong();
+        totalCount = in.getLong();
+        total.read(in);
+        first = next;
+        for (int left = in.getInt(); left > 0; left--) {
+            push(0, 0, 0, 0);
+            put(next - 1, in.getInt(), in.getInt(), in.getLong());
         }
     }
 }

@@ -215,7 +215,7 @@ public final class StatePartition {
         TickOutcome outcome = state.apply(epoch, sequence, time, price, tickSize, flags);
         missing += state.missing() - missingBefore;
         counts.count(outcome);
-        return outcome == TickOutcome.APPLIED || outcome == TickOutcome.CORRECTED ? state : null;
+        return outcome.isApplied() && state.hasTicks() ? state : null;
     }
 
     private @Nullable InstrumentState state(int instrument) {

@@ -7,6 +7,7 @@ import java.math.BigInteger;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.stream.LongStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -18,7 +19,7 @@ class WideSumTest {
 
     @Property
     void theAverageOfProductsIsTheExactQuotientRoundedHalfEven(
-            @ForAll @Size(min = 1, max = 50) List<@LongRange(min = 1, max = LARGEST) Long> prices,
+            @ForAll @Size(min = 1, max = 50) List<@LongRange(min = -LARGEST, max = LARGEST) Long> prices,
             @ForAll @LongRange(min = 1, max = LARGEST) long size) {
         WideSum sum = new WideSum();
         BigInteger expected = BigInteger.ZERO;
@@ -27,36 +28,27 @@ class WideSumTest {
             expected = expected.add(BigInteger.valueOf(price).multiply(BigInteger.valueOf(size)));
         }
         long divisor = prices.size() * size;
-        assertThat(sum.averageFine(divisor)).isEqualTo(fine(expected, divisor));
+        assertThat(sum.average(divisor, WideSum.FINE)).isEqualTo(fine(expected, divisor));
     }
 
     @Property
-    void theSumIsZeroAfterAllValuesAreSubtracted(
-            @ForAll @LongRange(min = 1, max = LARGEST) long first,
-            @ForAll @LongRange(min = 1, max = LARGEST) long second) {
+    void sumsOfAnyProductsAreExactAndCanBeMultiplied(@ForAll @Size(max = 20) List<Long> values, @ForAll long factor) {
         WideSum sum = new WideSum();
-        sum.addProduct(first, second);
-        sum.addProduct(second, second);
-        sum.add(first);
-        sum.subtractProduct(second, second);
-        sum.subtractProduct(first, second);
-        sum.subtract(first);
-        assertThat(List.of(sum.upperBits(), sum.lowerBits())).containsExactly(0L, 0L);
-    }
-
-    @Property
-    void theAverageOfASumThatFitsALongIsExactToo(
-            @ForAll @LongRange(min = 1, max = LARGEST) long largest,
-            @ForAll @LongRange(min = 0, max = 9_999L) long less,
-            @ForAll @LongRange(min = 1, max = 10_000L) long divisor) {
-        long sum = Math.max(0, largest * divisor - less);
-        assertThat(WideSum.averageFine(sum, divisor)).isEqualTo(fine(BigInteger.valueOf(sum), divisor));
+        BigInteger expected = BigInteger.ZERO;
+        for (long value : values) {
+            sum.addProduct(value, factor);
+            sum.subtract(0, value);
+            expected = expected.add(BigInteger.valueOf(value)
+                    .multiply(BigInteger.valueOf(factor).subtract(BigInteger.ONE)));
+        }
+        sum.multiply(Ratio.powerOfTen(1));
+        assertThat(sum.value()).isEqualTo(expected.multiply(BigInteger.TEN));
     }
 
     @Example
     void aTieIsRoundedToTheEvenNeighbour() {
-        assertThat(List.of(WideSum.averageFine(1, 20_000), WideSum.averageFine(3, 20_000)))
-                .containsExactly(0L, 2L);
+        assertThat(LongStream.of(1, 3, -1, -3).map(value -> sumOf(value).average(2, 1)))
+                .containsExactly(0L, 2L, 0L, -2L);
     }
 
     @Property
@@ -76,7 +68,8 @@ class WideSumTest {
                 .sqrt(new MathContext(40))
                 .multiply(BigDecimal.valueOf(WideSum.FINE))
                 .divide(BigDecimal.valueOf(prices.size()), new MathContext(40));
-        BigDecimal found = BigDecimal.valueOf(squares.deviationFine(sum.longValueExact(), prices.size()));
+        BigDecimal found =
+                BigDecimal.valueOf(squares.deviation(sumOf(sum.longValueExact()), prices.size(), WideSum.FINE));
         BigDecimal allowed = BigDecimal.ONE.add(expected.movePointLeft(15));
         assertThat(found.subtract(expected).abs()).isLessThanOrEqualTo(allowed);
     }
@@ -98,5 +91,11 @@ class WideSumTest {
                 .multiply(BigDecimal.valueOf(WideSum.FINE))
                 .divide(BigDecimal.valueOf(divisor), 0, RoundingMode.HALF_EVEN)
                 .longValueExact();
+    }
+
+    private static WideSum sumOf(long value) {
+        WideSum sum = new WideSum();
+        sum.add(value);
+        return sum;
     }
 }

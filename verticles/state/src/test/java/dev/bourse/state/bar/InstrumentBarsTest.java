@@ -14,6 +14,7 @@ import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.Scale;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.TickFlags;
+import dev.bourse.state.arithmetic.Ratio;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;
 import java.math.BigDecimal;
@@ -53,7 +54,7 @@ class InstrumentBarsTest {
             .map(kind -> Indicator.parse(kind.word()))
             .toList();
 
-    private record Trade(long time, long price, long size, int flags) {
+    private record ScaledTrade(long time, long price, long size, int flags) {
         void addTo(InstrumentBars bars) {
             bars.add(time, price, size, flags);
         }
@@ -61,7 +62,7 @@ class InstrumentBarsTest {
 
     @Property(tries = 30)
     void evictedAndKeptBarsEqualAComputationFromAllTrades(@ForAll long seed) {
-        List<Trade> trades = trades(new Random(seed));
+        List<ScaledTrade> trades = trades(new Random(seed));
         InstrumentBars bars =
                 bars(BarRules.DEFAULT.only(List.of()).plus(List.of("10s:9")).with(indicatorsOf("10s")));
         List<Bar> found = new ArrayList<>();
@@ -74,7 +75,7 @@ class InstrumentBarsTest {
         IndicatorCalculator calculator = new IndicatorCalculator(ALL_INDICATORS);
         List<Bar> expected = new ArrayList<>();
         trades.stream()
-                .sorted(Comparator.comparingLong(Trade::time))
+                .sorted(Comparator.comparingLong(ScaledTrade::time))
                 .collect(Collectors.groupingBy(
                         trade -> trade.time / 10_000 * 10_000_000, TreeMap::new, Collectors.toList()))
                 .forEach((start, inBar) -> expected.add(
@@ -90,7 +91,7 @@ class InstrumentBarsTest {
                 .with(indicatorsOf("10s", "3t"));
         InstrumentBars original = bars(rules);
         InstrumentBars restored = bars(rules);
-        for (Trade trade : trades(new Random(seed))) {
+        for (ScaledTrade trade : trades(new Random(seed))) {
             StateBytesReader in = new StateBytesReader(snapshot(restored));
             restored = bars(rules);
             restored.read(in, Scale.of(ACME));
@@ -108,8 +109,8 @@ class InstrumentBarsTest {
         trades(new Random(seed)).forEach(trade -> trade.addTo(bars));
         List<Bar> before = newest(bars, "10s");
 
-        bars.rescale(new Scale(2, 9, 6));
-        bars.rescale(Scale.of(ACME));
+        bars.adjust(Ratio.of(1, 1), Ratio.powerOfTen(9 - ACME.sizeDecimals()), new Scale(2, 9, 6), false);
+        bars.adjust(Ratio.of(1, 1), Ratio.powerOfTen(ACME.sizeDecimals() - 9), Scale.of(ACME), false);
 
         assertThat(newest(bars, "10s")).isEqualTo(before);
     }
@@ -133,7 +134,7 @@ class InstrumentBarsTest {
         InstrumentBars joined = bars(BarRules.DEFAULT);
         InstrumentBars direct = bars(BarRules.DEFAULT.plus(List.of(size)));
         for (int minute = 0; minute < 4_001; minute++) {
-            Trade trade = new Trade(OPENING + minute * MINUTE, minute % 97, minute % 7, FLAGS[minute % 3]);
+            ScaledTrade trade = new ScaledTrade(OPENING + minute * MINUTE, minute % 97, minute % 7, FLAGS[minute % 3]);
             trade.addTo(joined);
             trade.addTo(direct);
         }
@@ -173,12 +174,12 @@ class InstrumentBarsTest {
     }
 
     /** Late trades, prices of both signs, and in half of the cases sums above 128 bits. */
-    private static List<Trade> trades(Random random) {
+    private static List<ScaledTrade> trades(Random random) {
         long most = random.nextBoolean() ? 1_000 : Instrument.MAX_PRICE;
-        List<Trade> trades = new ArrayList<>();
+        List<ScaledTrade> trades = new ArrayList<>();
         for (int i = 0; i < 250; i++) {
             long time = OPENING + Math.max(i, 80) * 3_000L - (i % 4 == 0 ? random.nextLong(LATENESS) : 0);
-            trades.add(new Trade(
+            trades.add(new ScaledTrade(
                     time,
                     random.nextLong(-most / 3, most),
                     random.nextLong(most),
@@ -187,7 +188,7 @@ class InstrumentBarsTest {
         return trades;
     }
 
-    private static Optional<Bar.Prices> prices(List<Trade> trades) {
+    private static Optional<Bar.Prices> prices(List<ScaledTrade> trades) {
         List<BigDecimal> prices = trades.stream()
                 .filter(trade -> TickFlags.setsLast(trade.flags))
                 .map(trade -> BigDecimal.valueOf(trade.price, 2))
@@ -197,8 +198,8 @@ class InstrumentBarsTest {
                 .map(open -> new Bar.Prices(open, Collections.max(prices), Collections.min(prices), prices.getLast()));
     }
 
-    private static Bar.Totals totals(List<Trade> all) {
-        List<Trade> trades = all.stream()
+    private static Bar.Totals totals(List<ScaledTrade> all) {
+        List<ScaledTrade> trades = all.stream()
                 .filter(trade -> TickFlags.countsVolume(trade.flags))
                 .toList();
         BigDecimal turnover = trades.stream()
@@ -212,7 +213,7 @@ class InstrumentBarsTest {
                 trades.size());
     }
 
-    private static BigDecimal volume(List<Trade> trades, IntPredicate counts) {
+    private static BigDecimal volume(List<ScaledTrade> trades, IntPredicate counts) {
         return trades.stream()
                 .filter(trade -> counts.test(trade.flags))
                 .map(trade -> BigDecimal.valueOf(trade.size, 1))

@@ -123,25 +123,6 @@ class InstrumentStateTest {
         assertThat(record(state, StateRules.DEFAULT)).isEqualTo(before);
     }
 
-    @Test
-    void theLargestPricesAndSizesDoNotOverflow() {
-        StateRules rules = StateRules.DEFAULT;
-        InstrumentState state = state(rules);
-        int taken = 0;
-        for (int i = 1; i <= 1_000_000; i++) {
-            if (state.apply(1, i, FRIDAY, 10_000_000_000_000L, 10_000_000_000_000L, TickFlags.TRADE)
-                    == TickOutcome.APPLIED) {
-                taken++;
-            }
-        }
-        long[] record = record(state, rules);
-        assertThat(taken).isEqualTo(Long.MAX_VALUE / 10_000_000_000_000L);
-        assertThat(record[7]).isEqualTo(taken * Instrument.MAX_SIZE);
-        for (int column = 9; column <= 16; column++) {
-            assertThat(record[column]).as("column %d", column).isEqualTo(100_000_000_000_000_000L);
-        }
-    }
-
     private static StateRules rules(Random random) {
         BarRules kept = BarRules.DEFAULT.plus(BarRules.DEFAULT.kept().keySet().stream()
                 .map(size -> size + ":" + (4 + random.nextInt(20)))
@@ -164,9 +145,11 @@ class InstrumentStateTest {
     private static List<ReferenceState.Tick> ticks(Random random, StateRules rules) {
         List<ReferenceState.Tick> ticks = new ArrayList<>();
         long time = FRIDAY;
-        long price = 1 + random.nextLong(1_000_000);
+        long price = random.nextBoolean()
+                ? random.nextLong(-50, 50)
+                : random.nextLong(-800_000_000_000_000L, 800_000_000_000_000L);
         for (int sequence = 1; sequence <= 150; sequence++) {
-            price = Math.max(1, price + random.nextInt(-20, 21));
+            price += random.nextInt(-20, 21);
             time += random.nextInt(10) == 0 ? random.nextLong(4_000_000) : random.nextLong(3_000);
             boolean late = random.nextInt(4) == 0;
             long at = late ? time - random.nextLong(rules.latenessMillis() * 5 / 4 + 1) : time;

@@ -13,6 +13,7 @@ import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,7 @@ final class ReferenceState {
 
     long[] record() {
         long[] record = new long[rules.layout().stride()];
+        Arrays.fill(record, StateField.BID.ordinal(), StateField.DECIMALS.ordinal(), StateField.ABSENT);
         List<Tick> session = ticks.stream().filter(t -> day(t) == day(newest())).toList();
         put(record, StateField.SEQUENCE, applied.sequence());
         put(record, StateField.TIME, applied.time());

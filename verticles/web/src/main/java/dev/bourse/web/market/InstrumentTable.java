@@ -24,8 +24,6 @@ public final class InstrumentTable {
     private final Map<String, Integer> slotsBySymbol;
     private final int[] bySymbol;
     private final int[] ranks;
-    private final int priceDecimals;
-    private final int sizeDecimals;
 
     private InstrumentTable(List<Instrument> inOrderOfIds) {
         instruments = inOrderOfIds.toArray(Instrument[]::new);
@@ -47,14 +45,6 @@ public final class InstrumentTable {
         for (int rank = 0; rank < size; rank++) {
             ranks[bySymbol[rank]] = rank;
         }
-        priceDecimals = Arrays.stream(instruments)
-                .mapToInt(Instrument::priceDecimals)
-                .max()
-                .orElse(0);
-        sizeDecimals = Arrays.stream(instruments)
-                .mapToInt(Instrument::sizeDecimals)
-                .max()
-                .orElse(0);
     }
 
     public static InstrumentTable of(Universe universe) {
@@ -92,15 +82,5 @@ public final class InstrumentTable {
     /** The position of each slot in the order of symbols. Must not be modified. */
     int[] ranks() {
         return ranks;
-    }
-
-    /** The largest number of price decimals of any instrument. */
-    int priceDecimals() {
-        return priceDecimals;
-    }
-
-    /** The largest number of size decimals of any instrument. */
-    int sizeDecimals() {
-        return sizeDecimals;
     }
 }

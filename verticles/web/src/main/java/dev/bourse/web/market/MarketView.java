@@ -1,6 +1,9 @@
 package dev.bourse.web.market;
 
+import dev.bourse.shared.message.Scale;
+import dev.bourse.shared.message.StateDecimals;
 import dev.bourse.shared.message.StateField;
+import java.math.BigDecimal;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +25,7 @@ public final class MarketView {
         return instruments;
     }
 
-    /** Increases when instruments are added or removed. */
+    /** Increases when instruments are added or removed, or their decimals change. */
     public long instrumentsVersion() {
         return instrumentsVersion;
     }
@@ -45,6 +48,16 @@ public final class MarketView {
     /** A value of a row, or {@link StateField#ABSENT}. */
     public long value(int slot, RowColumn column) {
         return rows[slot * RowColumn.STRIDE + column.ordinal()];
+    }
+
+    /** The decimals of a row. */
+    public Scale scale(int slot) {
+        return StateDecimals.scale(instruments.instrument(slot), value(slot, RowColumn.DECIMALS));
+    }
+
+    /** The exact value of a row's column, null if it has none. */
+    public @Nullable BigDecimal decimal(int slot, RowColumn column) {
+        return column.unit().value(instruments.instrument(slot), value(slot, RowColumn.DECIMALS), value(slot, column));
     }
 
     /**
@@ -73,7 +86,11 @@ public final class MarketView {
     }
 
     void row(int slot, long[] source, int offset) {
+        Scale before = scale(slot);
         System.arraycopy(source, offset, rows, slot * RowColumn.STRIDE, RowColumn.STRIDE);
+        if (!scale(slot).equals(before)) {
+            instrumentsVersion++;
+        }
         versions[slot] = ++version;
     }
 

@@ -1,6 +1,7 @@
 package dev.bourse.web.market;
 
 import dev.bourse.shared.message.StateBatch;
+import dev.bourse.shared.message.StateColumns;
 import dev.bourse.shared.message.StateField;
 
 /**
@@ -23,7 +24,9 @@ public enum RowColumn {
     /** Volume-weighted average price of the session, with the additional decimals of {@link StateField}. */
     VWAP(StateField.SESSION_VWAP),
     /** Number of ticks in the session. */
-    TRADES(StateField.SESSION_TRADES);
+    TRADES(StateField.SESSION_TRADES),
+    /** The decimals of the other columns. */
+    DECIMALS(StateField.DECIMALS);
 
     /**
      * Longs in a row: the columns, and the time at which the tick entered the system, in nanoseconds since 1970 or 0.
@@ -39,6 +42,10 @@ public enum RowColumn {
 
     RowColumn(StateField field) {
         this.field = field;
+    }
+
+    StateColumns.Unit unit() {
+        return StateColumns.unit(field);
     }
 
     /** Copies a record of a batch into a row. */

@@ -1,10 +1,10 @@
 package dev.bourse.web.market;
 
-import dev.bourse.shared.instrument.Decimals;
-import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.StateField;
+import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The criteria by which rows can be sorted. */
 public enum Sort {
@@ -38,30 +38,22 @@ public enum Sort {
 
     /** The sort key of a row, which must have had a tick. Ascending order starts with the smallest key. */
     long key(MarketView market, int slot) {
-        Instrument instrument = market.instruments().instrument(slot);
         return switch (this) {
             case SYMBOL -> 0;
-            case LAST ->
-                scaled(
-                        market.value(slot, RowColumn.LAST),
-                        market.instruments().priceDecimals() - instrument.priceDecimals());
+            case LAST -> ordered(market.decimal(slot, RowColumn.LAST));
             case CHANGE -> change(market.value(slot, RowColumn.OPEN), market.value(slot, RowColumn.LAST));
-            case VOLUME ->
-                scaled(
-                        market.value(slot, RowColumn.VOLUME),
-                        market.instruments().sizeDecimals() - instrument.sizeDecimals());
+            case VOLUME -> ordered(market.decimal(slot, RowColumn.VOLUME));
             case TIME -> market.value(slot, RowColumn.TIME);
         };
     }
 
-    /** Prices are at most 10^13, so this does not overflow. */
     private static long change(long open, long last) {
-        return open <= 0 || last == StateField.ABSENT ? 0 : (last - open) * CHANGE_STEPS / open;
+        boolean known = open != 0 && open != StateField.ABSENT && last != StateField.ABSENT;
+        return known ? (long) (((double) last - open) * CHANGE_STEPS / Math.abs(open)) : 0;
     }
 
-    /** Values that are too large for the common scale are treated as equal and come last. */
-    private static long scaled(long value, int moreDecimals) {
-        long power = Decimals.power(moreDecimals);
-        return value > Long.MAX_VALUE / power ? Long.MAX_VALUE : Math.max(value, 0) * power;
+    /** A key in the order of the first 15 digits. The bits of positive doubles have the order of their values. */
+    private static long ordered(@Nullable BigDecimal value) {
+        return value == null ? 0 : value.signum() * Double.doubleToLongBits(Math.abs(value.doubleValue()));
     }
 }

@@ -2,7 +2,10 @@ package dev.bourse.web.rest;
 
 import dev.bourse.shared.instrument.Decimals;
 import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.Scale;
 import dev.bourse.shared.message.Signal;
+import dev.bourse.shared.message.StateColumns;
+import dev.bourse.shared.message.StateDecimals;
 import dev.bourse.shared.message.StateField;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -22,11 +25,13 @@ final class StateDocument {
     private final Instrument instrument;
     private final JsonObject answer;
     private final JsonObject fields;
+    private final long decimals;
 
     private StateDocument(Instrument instrument, JsonObject answer) {
         this.instrument = instrument;
         this.answer = answer;
         this.fields = answer.getJsonObject("fields", new JsonObject());
+        this.decimals = fields.getLong(StateField.DECIMALS.name(), 0L);
     }
 
     /** The document of an instrument's state, with the newest signal of each engine. */
@@ -38,6 +43,8 @@ final class StateDocument {
         JsonObject document = Documents.head(instrument);
         put(document, "time", micros(fields.getLong(StateField.TIME.name())));
         document.put("session", session());
+        putFilled(document, "quote", quote());
+        putFilled(document, "lastTrade", lastTrade());
         document.put("averages", averages());
         JsonObject index = answer.getJsonObject("index");
         if (index != null) {
@@ -52,20 +59,17 @@ final class StateDocument {
     private JsonObject session() {
         JsonObject session = new JsonObject();
         put(session, "start", micros(answer.getLong("sessionStart")));
-        put(session, "open", price(StateField.SESSION_OPEN));
-        put(session, "high", price(StateField.SESSION_HIGH));
-        put(session, "low", price(StateField.SESSION_LOW));
-        put(session, "last", price(StateField.LAST));
-        Long open = fields.getLong(StateField.SESSION_OPEN.name());
-        Long last = fields.getLong(StateField.LAST.name());
+        put(session, "open", text(StateField.SESSION_OPEN));
+        put(session, "high", text(StateField.SESSION_HIGH));
+        put(session, "low", text(StateField.SESSION_LOW));
+        put(session, "last", text(StateField.LAST));
+        BigDecimal open = value(StateField.SESSION_OPEN);
+        BigDecimal last = value(StateField.LAST);
         if (open != null && last != null) {
-            session.put("change", Decimals.format(last - open, instrument.priceDecimals()));
+            session.put("change", last.subtract(open).toPlainString());
         }
-        Long volume = fields.getLong(StateField.SESSION_VOLUME.name());
-        if (volume != null) {
-            session.put("volume", Decimals.format(volume, instrument.sizeDecimals()));
-        }
-        put(session, "vwap", fine(StateField.SESSION_VWAP));
+        put(session, "volume", text(StateField.SESSION_VOLUME));
+        put(session, "vwap", text(StateField.SESSION_VWAP));
         put(session, "trades", fields.getLong(StateField.SESSION_TRADES.name()));
         return session;
     }
@@ -83,7 +87,7 @@ final class StateDocument {
     }
 
     private void average(JsonArray averages, String kind, String period, StateField field) {
-        String value = fine(field);
+        String value = text(field);
         if (value != null) {
             averages.add(
                     new JsonObject().put("kind", kind).put("period", period).put("price", value));
@@ -99,35 +103,51 @@ final class StateDocument {
         newestFirst.sort(Comparator.<JsonArray>comparingLong(tick -> tick.getLong(1))
                 .thenComparingLong(tick -> tick.getLong(0))
                 .reversed());
+        Scale scale = StateDecimals.scale(instrument, decimals);
         JsonArray ticks = new JsonArray();
         for (JsonArray tick : newestFirst.subList(0, Math.min(MAX_TICKS, newestFirst.size()))) {
             ticks.add(new JsonObject()
                     .put("time", Documents.micros(tick.getLong(1)))
-                    .put("price", Decimals.format(tick.getLong(2), instrument.priceDecimals()))
-                    .put("quantity", Decimals.format(tick.getLong(3), instrument.sizeDecimals())));
+                    .put("price", Decimals.format(tick.getLong(2), scale.price()))
+                    .put("quantity", Decimals.format(tick.getLong(3), scale.size())));
         }
         return ticks;
     }
 
-    private @Nullable String price(StateField field) {
-        Long value = fields.getLong(field.name());
-        return value == null ? null : Decimals.format(value, instrument.priceDecimals());
+    private JsonObject quote() {
+        JsonObject quote = new JsonObject();
+        put(quote, "bid", text(StateField.BID));
+        put(quote, "bidQuantity", text(StateField.BID_SIZE));
+        put(quote, "ask", text(StateField.ASK));
+        put(quote, "askQuantity", text(StateField.ASK_SIZE));
+        put(quote, "mid", text(StateField.MID));
+        put(quote, "spread", text(StateField.SPREAD));
+        return quote;
     }
 
-    /**
-     * Formats a value that has four decimals more than a price. All decimals are written, even if there are more than
-     * nine.
-     */
-    private @Nullable String fine(StateField field) {
-        Long value = fields.getLong(field.name());
-        return value == null
-                ? null
-                : BigDecimal.valueOf(value, instrument.priceDecimals() + StateField.FINE_DECIMALS)
-                        .toPlainString();
+    private JsonObject lastTrade() {
+        JsonObject trade = new JsonObject();
+        put(trade, "bid", text(StateField.LAST_BID));
+        put(trade, "ask", text(StateField.LAST_ASK));
+        Long side = fields.getLong(StateField.LAST_SIDE.name());
+        return side == null ? trade : trade.put("aggressor", side > 0 ? "buy" : "sell");
+    }
+
+    private @Nullable BigDecimal value(StateField field) {
+        return StateColumns.unit(field).value(instrument, decimals, fields.getLong(field.name(), StateField.ABSENT));
+    }
+
+    private @Nullable String text(StateField field) {
+        BigDecimal value = value(field);
+        return value == null ? null : value.toPlainString();
     }
 
     private static @Nullable Long micros(@Nullable Long millis) {
         return millis == null ? null : Documents.micros(millis);
+    }
+
+    private static void putFilled(JsonObject target, String name, JsonObject part) {
+        put(target, name, part.isEmpty() ? null : part);
     }
 
     private static void put(JsonObject target, String name, @Nullable Object value) {

@@ -2,6 +2,7 @@ package dev.bourse.web.view;
 
 import dev.bourse.shared.instrument.Decimals;
 import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.Scale;
 import dev.bourse.shared.message.Signal;
 import dev.bourse.shared.message.SignalPrice;
 import dev.bourse.shared.message.StateField;
@@ -10,6 +11,7 @@ import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.RowColumn;
 import dev.bourse.web.market.SignalLog;
 import dev.bourse.web.market.SortedRows;
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -103,9 +105,8 @@ final class FrameWriter {
         for (int slot : window) {
             Instrument instrument = market.instruments().instrument(slot);
             out.begin('[').number(instrument.id()).string(instrument.symbol());
-            out.number(instrument.priceDecimals())
-                    .number(instrument.sizeDecimals())
-                    .end(']');
+            Scale scale = market.scale(slot);
+            out.number(scale.price()).number(scale.size()).end(']');
         }
         out.end(']').end('}');
     }
@@ -133,9 +134,12 @@ final class FrameWriter {
     private void row(int slot, boolean changed) {
         out.begin('[').number(market.instruments().instrument(slot).id());
         value(slot, RowColumn.TIME).value(slot, RowColumn.LAST).value(slot, RowColumn.OPEN);
-        value(slot, RowColumn.HIGH).value(slot, RowColumn.LOW).value(slot, RowColumn.VOLUME);
+        value(slot, RowColumn.HIGH).value(slot, RowColumn.LOW);
+        Scale scale = market.scale(slot);
+        BigDecimal volume = market.decimal(slot, RowColumn.VOLUME);
+        out.number(volume == null ? null : volume.movePointRight(scale.size()));
         long vwap = market.value(slot, RowColumn.VWAP);
-        out.number(vwap == StateField.ABSENT ? vwap : coarse(vwap));
+        out.number(vwap == StateField.ABSENT ? vwap : coarse(vwap, scale.fine() - scale.price()));
         value(slot, RowColumn.TRADES);
         out.string(market.signalClass(slot)).end(']');
         long ingested = market.ingestedNanos(slot);
@@ -150,8 +154,8 @@ final class FrameWriter {
     }
 
     /** Converts a value with additional decimals to the price's scale, rounded half to even. */
-    static long coarse(long fine) {
-        long unit = Decimals.power(StateField.FINE_DECIMALS);
+    static long coarse(long fine, int digits) {
+        long unit = Decimals.power(digits);
         long whole = Math.floorDiv(fine, unit);
         long twice = 2 * Math.floorMod(fine, unit);
         return twice > unit || (twice == unit && (whole & 1) == 1) ? whole + 1 : whole;

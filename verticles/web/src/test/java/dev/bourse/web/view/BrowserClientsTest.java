@@ -317,7 +317,7 @@ class BrowserClientsTest {
     @Test
     void fineAveragesAreRoundedHalfEven() {
         assertThat(LongStream.of(10_000, 14_999, 15_000, 15_001, 25_000, 35_000, -15_000)
-                        .map(FrameWriter::coarse))
+                        .map(fine -> FrameWriter.coarse(fine, 4)))
                 .containsExactly(1L, 1L, 2L, 2L, 2L, 4L, -2L);
     }
 

@@ -1,0 +1,77 @@
+package dev.bourse.state.instrument;
+
+import dev.bourse.shared.instrument.Decimals;
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.state.arithmetic.Ratio;
+import dev.bourse.state.snapshot.StateBytesReader;
+import dev.bourse.state.snapshot.StateBytesWriter;
+
+/**
+ * The decimals that the prices or the sizes of a state have beyond those of the instrument. They grow to those of the
+ * finest value, as far as the largest value still fits a long. So one value such as 0.30000000000000004 cannot lock out
+ * larger ones. Used by one thread.
+ */
+final class Precision {
+    private static final int MOST_EXTRA = 31;
+
+    private int extra;
+    /** The largest absolute value so far, in the current units. */
+    private long largest;
+
+    int extra() {
+        return extra;
+    }
+
+    long largest() {
+        return largest;
+    }
+
+    /** Whether a value with these extra decimals is in the current units and not larger than all before. */
+    boolean covers(long value, int valueExtra) {
+        return valueExtra == extra && Math.abs(value) <= largest;
+    }
+
+    /** Chooses the decimals for a further value. Returns by how many they have changed. */
+    int admit(long value, int valueExtra) {
+        int target = Math.min(Math.max(extra, valueExtra), MOST_EXTRA);
+        while (!fits(largest, target - extra) || !fits(value, target - valueExtra)) {
+            target--;
+        }
+        int change = target - extra;
+        extra = target;
+        largest = Math.max(shift(largest, change), Math.abs(convert(value, valueExtra)));
+        return change;
+    }
+
+    /** An admitted value in the current units, rounded half even. */
+    long convert(long value, int valueExtra) {
+        return shift(value, extra - valueExtra);
+    }
+
+    /** Notes that all values were multiplied. */
+    void adjust(Ratio ratio) {
+        largest = ratio.times(largest);
+    }
+
+    private static boolean fits(long value, int digits) {
+        return digits <= 0
+                || value == 0
+                || (digits <= Decimals.MAX_POWER && Math.abs(value) <= Instrument.MAX_PRICE / Decimals.power(digits));
+    }
+
+    private static long shift(long value, int digits) {
+        return digits >= 0 && digits <= Decimals.MAX_POWER
+                ? value * Decimals.power(digits)
+                : Ratio.powerOfTen(digits).times(value);
+    }
+
+    void write(StateBytesWriter out) {
+        out.putInt(extra);
+        out.putLong(largest);
+    }
+
+    void read(StateBytesReader in) {
+        extra = in.getInt();
+        largest = in.getLong();
+    }
+}

@@ -1,0 +1,221 @@
+package dev.bourse.state.instrument;
+
+import dev.bourse.shared.message.LookbackField;
+import dev.bourse.shared.message.StateField;
+import dev.bourse.shared.message.TickFlags;
+import dev.bourse.state.arithmetic.Ratio;
+import dev.bourse.state.bar.KnownPrices;
+import dev.bourse.state.bar.MarketCalendar;
+import dev.bourse.state.bar.Ohlc;
+import dev.bourse.state.bar.ScaledTrade;
+import dev.bourse.state.snapshot.StateBytesReader;
+import dev.bourse.state.snapshot.StateBytesWriter;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The newest trades of one instrument, their averages and their session. Used by one thread. */
+final class TradeStatistics implements KnownPrices {
+    private static final int[] WINDOW_MINUTES = {1, 5, 15, 60};
+
+    private final int capacity;
+    private final MarketCalendar calendar;
+    /** The trades that set the last price. */
+    private final TickRing ticks;
+    /** The other trades, kept for cancels. Null until there is one. */
+    private @Nullable TickRing conditional;
+
+    private final WindowAverage[] windows = new WindowAverage[WINDOW_MINUTES.length];
+    private final ExponentialAverage shortAverage;
+    private final ExponentialAverage longAverage;
+    private final Lookback[] lookbacks;
+    private final Session session = new Session();
+
+    TradeStatistics(StateRules rules, MarketCalendar calendar) {
+        this.capacity = rules.ticks();
+        this.calendar = calendar;
+        this.ticks = new TickRing(capacity);
+        Arrays.setAll(
+                windows,
+                i -> new WindowAverage(WINDOW_MINUTES[i] * 60_000L / rules.windowBuckets(), rules.windowBuckets()));
+        this.shortAverage = new ExponentialAverage(rules.shortTicks());
+        this.longAverage = new ExponentialAverage(rules.longTicks());
+        this.lookbacks = rules.lookbacks().stream().map(Lookback::new).toArray(Lookback[]::new);
+    }
+
+    TickRing ticks() {
+        return ticks;
+    }
+
+    Session session() {
+        return session;
+    }
+
+    /** Adds a trade. Returns whether its price is the last price now. */
+    boolean add(long time, long price, long size, int flags) {
+        session.add(calendar, time, price, size, flags);
+        if (!TickFlags.setsLast(flags)) {
+            ringOf(flags).insert(time, price, size, flags);
+            return false;
+        }
+        for (WindowAverage window : windows) {
+            window.add(time, price);
+        }
+        if (time < ticks.newestTime()) {
+            insert(time, price, size, flags);
+            return false;
+        }
+        for (Lookback lookback : lookbacks) {
+            lookback.advance(ticks);
+        }
+        if (ticks.isFull()) {
+            forget(ticks.price(ticks.first()));
+        }
+        ticks.append(time, price, size, flags);
+        shortAverage.add(price);
+        longAverage.add(price);
+        return true;
+    }
+
+    private void insert(long time, long price, long size, int flags) {
+        boolean full = ticks.isFull();
+        long leaving = ticks.price(ticks.first());
+        if (ticks.insert(time, price, size, flags)) {
+            if (full) {
+                forget(leaving);
+            }
+            rebuild();
+        }
+    }
+
+    private void forget(long price) {
+        shortAverage.forget(price);
+        longAverage.forget(price);
+    }
+
+    private void rebuild() {
+        shortAverage.rebuild(ticks);
+        longAverage.rebuild(ticks);
+        for (Lookback lookback : lookbacks) {
+            lookback.rebuild(ticks);
+        }
+    }
+
+    private TickRing ringOf(int flags) {
+        if (TickFlags.setsLast(flags)) {
+            return ticks;
+        }
+        if (conditional == null) {
+            conditional = new TickRing(capacity);
+        }
+        return conditional;
+    }
+
+    /** The kept trade with the time, price and size of a cancel. It has its own flags. */
+    Optional<ScaledTrade> find(ScaledTrade cancel) {
+        for (TickRing ring : List.of(ringOf(cancel.flags()), ringOf(cancel.flags() ^ TickFlags.NO_LAST))) {
+            int position = ring.find(cancel);
+            if (position != ring.next()) {
+                return Optional.of(ring.trade(position));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the trade is too old to be found. */
+    boolean hasDropped(ScaledTrade trade) {
+        return ringOf(trade.flags()).hasDropped(trade.time());
+    }
+
+    /** Removes a trade from all but the session. */
+    void remove(ScaledTrade trade) {
+        ringOf(trade.flags()).remove(trade);
+        if (TickFlags.setsLast(trade.flags())) {
+            for (WindowAverage window : windows) {
+                window.remove(trade.time(), trade.price());
+            }
+            rebuild();
+        }
+    }
+
+    @Override
+    public boolean addTo(Ohlc range, long from, long until) {
+        boolean exact = ticks.addTo(range, from, until);
+        return (conditional == null || conditional.addTo(range, from, until)) && exact;
+    }
+
+    /** Multiplies all prices and sizes. */
+    void adjust(Ratio prices, Ratio sizes) {
+        ticks.adjust(prices, sizes);
+        if (conditional != null) {
+            conditional.adjust(prices, sizes);
+        }
+        for (WindowAverage window : windows) {
+            window.adjust(prices);
+        }
+        session.adjust(prices, sizes);
+        shortAverage.adjust(prices);
+        longAverage.adjust(prices);
+        rebuild();
+    }
+
+    /**
+     * Writes the columns into a record, with averages multiplied by {@code fine}. Returns the index after the
+     * lookbacks.
+     */
+    int write(long fine, long[] record, int at) {
+        int newest = ticks.next() - 1;
+        boolean any = ticks.size() > 0;
+        record[at + StateField.LAST.ordinal()] = any ? ticks.price(newest) : StateField.ABSENT;
+        record[at + StateField.SIZE.ordinal()] = any ? ticks.tickSize(newest) : StateField.ABSENT;
+        record[at + StateField.LAST_SIDE.ordinal()] = any ? side(ticks.flags(newest)) : StateField.ABSENT;
+        session.write(fine, record, at);
+        for (int i = 0; i < windows.length; i++) {
+            record[at + StateField.AVERAGE_1M.ordinal() + i] = windows[i].average(fine);
+        }
+        record[at + StateField.EXPONENTIAL_SHORT.ordinal()] = shortAverage.average(fine);
+        record[at + StateField.EXPONENTIAL_LONG.ordinal()] = longAverage.average(fine);
+        int column = at + StateField.COUNT;
+        for (Lookback lookback : lookbacks) {
+            lookback.write(ticks, fine, record, column);
+            column += LookbackField.COUNT;
+        }
+        return column;
+    }
+
+    void write(StateBytesWriter out) {
+        ticks.write(out);
+        out.putInt(conditional == null ? 0 : 1);
+        if (conditional != null) {
+            conditional.write(out);
+        }
+        for (WindowAverage window : windows) {
+            window.write(out);
+        }
+        shortAverage.write(out);
+        longAverage.write(out);
+        session.write(out);
+    }
+
+    void read(StateBytesReader in) {
+        ticks.read(in);
+        if (in.getInt() == 1) {
+            ringOf(TickFlags.NO_LAST).read(in);
+        }
+        for (WindowAverage window : windows) {
+            window.read(in);
+        }
+        shortAverage.read(in);
+        longAverage.read(in);
+        session.read(in);
+        rebuild();
+    }
+
+    private static long side(int flags) {
+        if (TickFlags.isBuy(flags)) {
+            return 1;
+        }
+        return TickFlags.isSell(flags) ? -1 : StateField.ABSENT;
+    }
+}

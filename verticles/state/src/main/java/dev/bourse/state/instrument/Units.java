@@ -1,0 +1,164 @@
+package dev.bourse.state.instrument;
+
+import dev.bourse.shared.instrument.Decimals;
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.Scale;
+import dev.bourse.shared.message.StateDecimals;
+import dev.bourse.shared.message.StateField;
+import dev.bourse.shared.message.TickFlags;
+import dev.bourse.state.arithmetic.Ratio;
+import dev.bourse.state.arithmetic.WideSum;
+import dev.bourse.state.snapshot.StateBytesReader;
+import dev.bourse.state.snapshot.StateBytesWriter;
+
+/**
+ * The units of one instrument's state, which change with its decimals and with splits. Converts each tick to them, and
+ * holds the result. Used by one thread.
+ */
+final class Units {
+    private final Instrument instrument;
+    private final Listener listener;
+    private final Precision prices = new Precision();
+    private final Precision sizes = new Precision();
+    private Scale scale;
+    private long packed;
+    private long fine = WideSum.FINE;
+    private long splitTime = -1;
+    private long newShares = 1;
+    private long oldShares = 1;
+    private long price;
+    private long size;
+    private boolean rounded;
+
+    /** Follows the changes of units. */
+    @FunctionalInterface
+    interface Listener {
+        /** All stored prices and sizes must be multiplied. Unless this is a split, their values stay the same. */
+        void adjust(Ratio prices, Ratio sizes, boolean split);
+    }
+
+    Units(Instrument instrument, Listener listener) {
+        this.instrument = instrument;
+        this.listener = listener;
+        this.scale = Scale.of(instrument);
+    }
+
+    Scale scale() {
+        return scale;
+    }
+
+    /** The column {@link StateField#DECIMALS}. */
+    long packed() {
+        return packed;
+    }
+
+    /** The units of an average in a unit of price. */
+    long fine() {
+        return fine;
+    }
+
+    /** The price of the converted tick. */
+    long price() {
+        return price;
+    }
+
+    /** The size of the converted tick. */
+    long size() {
+        return size;
+    }
+
+    /** Whether the converted tick or the state had to give up decimals. */
+    boolean wasRounded() {
+        return rounded;
+    }
+
+    /** Converts a tick. One from before the last split is adjusted. Returns false if it is out of range then. */
+    boolean convert(long time, long tickPrice, long tickSize, int flags) {
+        int priceExtra = TickFlags.extraPriceDecimals(flags);
+        int sizeExtra = TickFlags.extraSizeDecimals(flags);
+        price = tickPrice;
+        size = tickSize;
+        rounded = false;
+        if (!prices.covers(price, priceExtra) || !sizes.covers(size, sizeExtra)) {
+            admit(priceExtra, sizeExtra);
+        }
+        return time >= splitTime || adjustForSplit();
+    }
+
+    private boolean adjustForSplit() {
+        Ratio shares = Ratio.of(newShares, oldShares);
+        if (!shares.inverse().fits(price) || !shares.fits(size)) {
+            return false;
+        }
+        price = shares.inverse().times(price);
+        size = shares.times(size);
+        admit(prices.extra(), sizes.extra());
+        return true;
+    }
+
+    private void admit(int priceExtra, int sizeExtra) {
+        int priceChange = prices.admit(price, priceExtra);
+        int sizeChange = sizes.admit(size, sizeExtra);
+        price = prices.convert(price, priceExtra);
+        size = sizes.convert(size, sizeExtra);
+        rounded |= priceChange < 0 || sizeChange < 0 || priceExtra > prices.extra() || sizeExtra > sizes.extra();
+        if (priceChange != 0 || sizeChange != 0 || prices.largest() > Instrument.MAX_PRICE / fine) {
+            updateScale();
+            listener.adjust(Ratio.powerOfTen(priceChange), Ratio.powerOfTen(sizeChange), false);
+        }
+    }
+
+    /** Gives prices a further decimal if there is room for it. */
+    void refinePrices() {
+        price = 0;
+        size = 0;
+        admit(prices.extra() + 1, sizes.extra());
+    }
+
+    /** Whether a split at this time or a later one was applied. */
+    boolean hasSplitSince(long time) {
+        return splitTime >= time;
+    }
+
+    /** Applies a split. Returns false and changes nothing if a price or size would be out of range. */
+    boolean split(long time, long after, long before) {
+        Ratio shares = Ratio.of(after, before);
+        if (after < 1 || before < 1 || !shares.inverse().fits(prices.largest()) || !shares.fits(sizes.largest())) {
+            return false;
+        }
+        splitTime = time;
+        newShares = after;
+        oldShares = before;
+        prices.adjust(shares.inverse());
+        sizes.adjust(shares);
+        updateScale();
+        listener.adjust(shares.inverse(), shares, true);
+        return true;
+    }
+
+    private void updateScale() {
+        int digits = StateField.FINE_DECIMALS;
+        while (prices.largest() > Instrument.MAX_PRICE / Decimals.power(digits)) {
+            digits--;
+        }
+        int decimals = instrument.priceDecimals() + prices.extra();
+        scale = new Scale(decimals, instrument.sizeDecimals() + sizes.extra(), decimals + digits);
+        packed = StateDecimals.pack(instrument, scale);
+        fine = Decimals.power(digits);
+    }
+
+    void write(StateBytesWriter out) {
+        prices.write(out);
+        sizes.write(out);
+        out.putAll(splitTime, newShares, oldShares);
+    }
+
+    void read(StateBytesReader in) {
+        prices.read(in);
+        sizes.read(in);
+        splitTime = in.getLong();
+        newShares = in.getLong();
+        oldShares = in.getLong();
+        updateScale();
+    }
+}

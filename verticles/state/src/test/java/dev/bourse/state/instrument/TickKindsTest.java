@@ -1,0 +1,276 @@
+package dev.bourse.state.instrument;
+
+import static dev.bourse.shared.message.TickFlags.ASK;
+import static dev.bourse.shared.message.TickFlags.ASK_FOLLOWS;
+import static dev.bourse.shared.message.TickFlags.BID;
+import static dev.bourse.shared.message.TickFlags.BUY;
+import static dev.bourse.shared.message.TickFlags.CANCEL;
+import static dev.bourse.shared.message.TickFlags.EMPTY;
+import static dev.bourse.shared.message.TickFlags.NO_LAST;
+import static dev.bourse.shared.message.TickFlags.NO_VOLUME;
+import static dev.bourse.shared.message.TickFlags.SELL;
+import static dev.bourse.shared.message.TickFlags.SPLIT;
+import static dev.bourse.shared.message.TickFlags.TRADE;
+import static dev.bourse.shared.message.TickFlags.VOLUME_ONLY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.instrument.Decimals;
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.StateColumns;
+import dev.bourse.shared.message.TickFlags;
+import dev.bourse.state.bar.MarketCalendar;
+import dev.bourse.state.bar.ScaledTrade;
+import dev.bourse.state.snapshot.StateBytesReader;
+import dev.bourse.state.snapshot.StateBytesWriter;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Quotes, sale conditions, cancels, splits and numbers at the limits. Each state passes a checkpoint before it is read.
+ */
+class TickKindsTest {
+    private static final long NOON = Instant.parse("2025-03-04T12:00:00Z").toEpochMilli();
+    private static final int[] CONDITIONS = {TRADE, BUY, SELL, BUY, SELL, VOLUME_ONLY, NO_LAST};
+
+    private final Market market = new Market(2, 0);
+
+    @Test
+    void aTradeHasTheQuoteOfItsTimeEvenIfNewerQuotesCameFirst() {
+        market.quote(0, 1_000, 1_002);
+        market.quote(20, 1_004, 1_007);
+        market.tick(10, 1_002, 5, BUY);
+
+        assertThat(market.values("bid ask mid spread last_bid last_ask last_side"))
+                .isEqualTo("10.04 10.07 10.055 0.03 10 10.02 1");
+    }
+
+    @Test
+    void barsShowTheMidUntilTheFirstTrade() {
+        market.quote(0, 1_000, 1_002);
+        market.quote(1, 1_010, 1_013);
+        market.tick(2, 0, 0, ASK | EMPTY);
+        assertThat(market.values("last bid ask mid")).isEqualTo("10.115 10.1 - -");
+        assertThat(market.minutes()).containsExactly("10.01 10.115 10.01 10.115 0");
+
+        market.tick(3, 1_005, 7, TRADE);
+        market.quote(4, 2_000, 2_002);
+        assertThat(market.minutes()).containsExactly("10.05 10.05 10.05 10.05 7");
+    }
+
+    @Test
+    void aTradeCountsOnlyForWhatItsConditionsAllow() {
+        market.tick(0, 1_000, 1, TRADE);
+        market.tick(1, 5_000, 2, VOLUME_ONLY);
+        market.tick(2, 900, 4, NO_LAST);
+        market.tick(3, 100, 8, VOLUME_ONLY | NO_VOLUME);
+
+        assertThat(market.values("last session_high session_low session_volume session_trades average_1m"))
+                .isEqualTo("10 10 9 7 3 10");
+    }
+
+    @Property(tries = 40)
+    void aCancelledTradeLeavesNoTrace(@ForAll long seed) {
+        Random random = new Random(seed);
+        List<ScaledTrade> trades = trades(random, 600);
+        Market cancelling = new Market(2, 0);
+        trades.forEach(cancelling::add);
+        for (int i = 0; i < 20; i++) {
+            ScaledTrade trade = trades.remove(trades.size() - 2 - random.nextInt(200));
+            assertThat(cancelling.tick(trade.time(), trade.price(), trade.size(), CANCEL))
+                    .isEqualTo(TickOutcome.CORRECTED);
+        }
+        Market clean = new Market(2, 0);
+        trades.forEach(clean::add);
+
+        assertThat(cancelling.columns()).isEqualTo(clean.columns());
+        assertThat(cancelling.bars()).isEqualTo(clean.bars());
+    }
+
+    @Test
+    void aCancelWithoutItsTradeChangesNothing() {
+        market.tick(0, 1_000, 1, TRADE);
+
+        assertThat(market.tick(0, 1_000, 2, CANCEL)).isEqualTo(TickOutcome.UNMATCHED);
+        assertThat(market.tick(0, 1_000, 1, CANCEL)).isEqualTo(TickOutcome.CORRECTED);
+        assertThat(market.tick(0, 1_000, 1, CANCEL)).isEqualTo(TickOutcome.UNMATCHED);
+        assertThat(market.values("last session_volume")).isEqualTo("- 0");
+        assertThat(market.bars()).isEmpty();
+    }
+
+    @Test
+    void aSpikeThatIsNoLongerKeptIsReplacedByAKnownPrice() {
+        market.tick(0, 1_000, 1, TRADE);
+        market.tick(1, 9_999, 50, TRADE);
+        market.tick(2, 1_001, 1, TRADE);
+        IntStream.range(0, 300).forEach(i -> market.tick(60_000 + i, 1_002, 1, TRADE));
+
+        assertThat(market.tick(1, 9_999, 50, CANCEL)).isEqualTo(TickOutcome.ESTIMATED);
+        assertThat(market.minutes()).startsWith("10 10.01 10 10.01 2");
+        assertThat(market.values("session_high session_volume")).isEqualTo("10.02 302");
+    }
+
+    @Property(tries = 20)
+    void afterASplitThePastLooksAsIfItHadTradedInNewShares(@ForAll long seed) {
+        List<ScaledTrade> trades = trades(new Random(seed), 200);
+        Market splitting = new Market(2, 0);
+        Market adjusted = new Market(2, 0);
+        for (ScaledTrade trade : trades) {
+            splitting.tick(trade.time(), trade.price() * 3, trade.size() * 2, trade.flags());
+            adjusted.tick(trade.time(), trade.price() * 2, trade.size() * 3, trade.flags());
+        }
+        long time = trades.getLast().time();
+        splitting.tick(time + 1, 3, 2, SPLIT);
+        splitting.tick(time, 300, 2, TRADE);
+        adjusted.tick(time, 200, 3, TRADE);
+
+        assertThat(splitting.columns()).isEqualTo(adjusted.columns());
+        assertThat(splitting.bars()).isEqualTo(adjusted.bars());
+    }
+
+    @Property(tries = 20)
+    void decimalsGrowAsIfTheInstrumentHadAlwaysHadThem(@ForAll long seed) {
+        List<ScaledTrade> trades = trades(new Random(seed), 200);
+        Market growing = new Market(2, 0);
+        Market fine = new Market(17, 16);
+        for (ScaledTrade trade : trades) {
+            long price = trade.price() * Decimals.power(15);
+            long size = trade.size() * Decimals.power(16);
+            fine.tick(trade.time(), price, size, trade.flags());
+            growing.add(
+                    trade.equals(trades.get(150))
+                            ? new ScaledTrade(
+                                    trade.time(), price, size, trade.flags() | TickFlags.extraDecimals(15, 16))
+                            : trade);
+        }
+
+        assertThat(growing.columns()).isEqualTo(fine.columns());
+        assertThat(growing.bars()).isEqualTo(fine.bars());
+    }
+
+    @Test
+    void oneVeryFineSizeDoesNotLockOutLargeOnes() {
+        market.tick(0, 100, 30_000_000_000_000_004L, TickFlags.extraDecimals(0, 17));
+
+        assertThat(market.tick(1, 100, 5_000, TRADE)).isEqualTo(TickOutcome.ROUNDED);
+        assertThat(market.values("session_volume")).isEqualTo("5000.3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {Instrument.MAX_PRICE, -Instrument.MAX_PRICE})
+    void theLargestPricesAndSizesDoNotOverflow(long price) {
+        Market large = new Market(20, 8);
+        IntStream.range(0, 1_001).forEach(i -> large.tick(i * 100L, price, Instrument.MAX_SIZE - 1, TRADE));
+
+        assertThat(large.values("session_vwap average_1m average_60m average_session exponential_long mean_20")
+                        .split(" "))
+                .containsOnly(price > 0 ? "0.09" : "-0.09");
+        assertThat(large.values("session_volume deviation_20")).isEqualTo("90089999999999.99998999 0");
+    }
+
+    /** From several hundred trades in a minute to a few. The last one is a plain trade. */
+    private static List<ScaledTrade> trades(Random random, int count) {
+        List<ScaledTrade> trades = new ArrayList<>();
+        int pause = List.of(100, 400, 30_000).get(random.nextInt(3));
+        long time = 0;
+        for (int i = 1; i <= count; i++) {
+            time += 1 + random.nextInt(pause);
+            int flags = i == count ? TRADE : CONDITIONS[random.nextInt(CONDITIONS.length)];
+            trades.add(new ScaledTrade(
+                    time, 100L * random.nextInt(-i / 20 - 1, i / 5 + 1), 1 + random.nextInt(800), flags));
+        }
+        return trades;
+    }
+
+    /** One instrument. Times are milliseconds after noon. */
+    private static final class Market {
+        private static final StateRules RULES = StateRules.DEFAULT;
+
+        private final Instrument instrument;
+        private InstrumentState state;
+
+        Market(int priceDecimals, int sizeDecimals) {
+            instrument = new Instrument(0, "ACME", priceDecimals, sizeDecimals, 1, 1, 0);
+            state = new InstrumentState(instrument, RULES, new MarketCalendar(RULES.calendar()));
+        }
+
+        TickOutcome tick(long time, long price, long size, int flags) {
+            if (!TickFlags.isTrade(flags)) {
+                restore();
+            }
+            return state.apply(1, state.sequence() + 1, NOON + time, price, size, flags);
+        }
+
+        void add(ScaledTrade trade) {
+            tick(trade.time(), trade.price(), trade.size(), trade.flags());
+        }
+
+        void quote(long time, long bid, long ask) {
+            tick(time, bid, 1, BID | ASK_FOLLOWS);
+            tick(time, ask, 1, ASK);
+        }
+
+        Map<String, String> columns() {
+            restore();
+            long[] record = new long[RULES.layout().stride()];
+            state.write(record, 0);
+            Map<String, String> columns = new TreeMap<>();
+            new StateColumns(RULES.layout())
+                    .list()
+                    .forEach(column -> columns.put(column.name(), text(column.value(instrument, record))));
+            columns.remove("sequence");
+            return columns;
+        }
+
+        String values(String names) {
+            return String.join(
+                    " ", Arrays.stream(names.split(" ")).map(columns()::get).toList());
+        }
+
+        List<Bar> bars() {
+            List<Bar> bars = new ArrayList<>();
+            state.bars().forEach((of, size, bar) -> bars.add(bar));
+            return bars;
+        }
+
+        List<String> minutes() {
+            return state.bars().newest(BarSize.MINUTE, 10).orElseThrow().stream()
+                    .map(bar -> {
+                        Bar.Prices prices = bar.prices().orElseThrow();
+                        return String.join(
+                                " ",
+                                text(prices.open()),
+                                text(prices.high()),
+                                text(prices.low()),
+                                text(prices.close()),
+                                text(bar.totals().volume()));
+                    })
+                    .toList();
+        }
+
+        private void restore() {
+            StateBytesWriter out = new StateBytesWriter();
+            state.write(out);
+            state = new InstrumentState(instrument, RULES, new MarketCalendar(RULES.calendar()));
+            state.read(new StateBytesReader(out.toByteArray()));
+        }
+
+        private static String text(@Nullable BigDecimal value) {
+            return value == null ? "-" : value.stripTrailingZeros().toPlainString();
+        }
+    }
+}
