@@ -1660,7 +1660,7 @@ paths:
       x-roles: [trader, operator, auditor]
       summary: Query the history with SQL
       description: >-
-        Roles: trader, operator, auditor. The query is one SELECT in the dialect of DuckDB. Its tables are ticks, bars, signals, trades and books.
+        Roles: trader, operator, auditor. The query is one SELECT in the dialect of DuckDB. Its tables are ticks, quotes, splits, bars, signals, trades and books.
         Each has the columns day and time, in UTC. Select few days, because a query has limits of time, memory and rows.
       requestBody:
         required: true

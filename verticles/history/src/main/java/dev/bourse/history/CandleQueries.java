@@ -2,11 +2,12 @@ package dev.bourse.history;
 
 import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.query.QueryLimits;
-import dev.bourse.history.query.RowWriter;
 import dev.bourse.history.table.HistorySql;
+import dev.bourse.history.table.TickSql;
 import dev.bourse.shared.bar.Bar;
 import dev.bourse.shared.bar.BarJoin;
 import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.bar.Split;
 import dev.bourse.shared.bus.BarJson;
 import dev.bourse.shared.bus.CandleRequest;
 import dev.bourse.shared.calendar.TradingCalendar;
@@ -66,34 +67,53 @@ final class CandleQueries {
         // One candle more is read, to see that the oldest one is complete.
         long asked =
                 Math.min(MAX_MINUTES, (request.limit() + 1L) * request.period().nominalMillis() / MINUTE_MILLIS);
-        List<Bar> minutes = newestMinutes(request, asked);
+        List<Bar> minutes = newestMinutes(HistorySql.BARS, request, asked);
+        if (minutes.isEmpty() && !hasTraded(request.symbol())) {
+            minutes = newestMinutes("(" + TickSql.barsOfMid(request.symbol()) + ")", request, asked);
+        }
+        if (!minutes.isEmpty()) {
+            adjustForSplits(request.symbol(), minutes);
+        }
         BarJoin join = new BarJoin(calendar, request.period());
         minutes.reversed().forEach(join::add);
         long completeFrom = minutes.size() == asked ? minutes.getLast().start() : Long.MIN_VALUE;
         return new JsonObject().put("bars", BarJson.encode(join.newest(request.limit(), completeFrom)));
     }
 
-    private List<Bar> newestMinutes(CandleRequest request, long count) throws IOException {
+    private boolean hasTraded(String symbol) throws IOException {
+        return !rows("SELECT 1 FROM bars WHERE symbol = " + HistorySql.quoted(symbol) + " LIMIT 1")
+                .isEmpty();
+    }
+
+    private void adjustForSplits(String symbol, List<Bar> newestFirst) throws IOException {
+        String sql =
+                "SELECT epoch_us(time), new_shares, old_shares FROM splits WHERE symbol = " + HistorySql.quoted(symbol)
+                        + " AND day >= make_timestamp(" + newestFirst.getLast().start() + ")::DATE ORDER BY time";
+        for (List<@Nullable Object> row : rows(sql)) {
+            newestFirst.replaceAll(new Split(whole(row.get(0)), whole(row.get(1)), whole(row.get(2)))::adjust);
+        }
+    }
+
+    private List<List<@Nullable Object>> rows(String sql) throws IOException {
+        List<List<@Nullable Object>> rows = new ArrayList<>();
+        database.scan(sql, limits, rows::add);
+        return rows;
+    }
+
+    private static long whole(@Nullable Object cell) {
+        return Long.parseLong(String.valueOf(cell));
+    }
+
+    private List<Bar> newestMinutes(String bars, CandleRequest request, long count) throws IOException {
         List<Bar> minutes = new ArrayList<>();
         String sql = "SELECT epoch_us(time), open, high, low, close, volume, buy_volume, sell_volume, turnover, trades"
-                + " FROM bars WHERE symbol = "
+                + " FROM " + bars + " WHERE symbol = "
                 + HistorySql.quoted(request.symbol())
                 + (request.before() == CandleRequest.NOW
                         ? ""
                         : " AND time < make_timestamp(" + request.before() + " * 1000)")
                 + " ORDER BY time DESC LIMIT " + count;
-        database.query(sql, limits, new RowWriter() {
-            @Override
-            public void columns(List<String> names) {}
-
-            @Override
-            public void row(List<@Nullable Object> values) {
-                minutes.add(minute(values, request));
-            }
-
-            @Override
-            public void end(boolean complete) {}
-        });
+        database.scan(sql, limits, row -> minutes.add(minute(row, request)));
         return minutes;
     }
 
@@ -107,8 +127,8 @@ final class CandleQueries {
         BigDecimal turnover = decimals(
                         row.subList(8, 9), priceDecimals + sizes.getFirst().scale())
                 .getFirst();
-        long start = Long.parseLong(String.valueOf(row.getFirst()));
-        long trades = Long.parseLong(String.valueOf(row.getLast()));
+        long start = whole(row.getFirst());
+        long trades = whole(row.getLast());
         Bar.Totals totals = new Bar.Totals(sizes.get(0), sizes.get(1), sizes.get(2), turnover, trades);
         return new Bar(start, start + MINUTE_MILLIS * 1_000, prices, totals);
     }

@@ -5,6 +5,7 @@ import dev.bourse.history.query.QueryLimits;
 import dev.bourse.history.query.RowWriter;
 import dev.bourse.history.record.BatchRows;
 import dev.bourse.history.table.HistoryTable;
+import dev.bourse.history.table.TickSql;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.time.Duration;
@@ -70,7 +71,8 @@ final class RecordedDays implements BatchRows.Filter {
     private boolean load(long block) throws IOException {
         Map<String, long[]> found = new HashMap<>();
         LocalDate first = LocalDate.ofEpochDay(block * BLOCK);
-        String sql = "SELECT symbol, day - DATE '" + first + "', epoch_ms(max(time)) FROM " + table.word()
+        String sql = "SELECT symbol, day - DATE '" + first + "', epoch_ms(max(time)) FROM "
+                + (table == HistoryTable.TICKS ? TickSql.RAW : table.word())
                 + " WHERE day BETWEEN DATE '" + first + "' AND DATE '" + first.plusDays(BLOCK - 1L)
                 + "' GROUP BY symbol, day";
         database.query(sql, LIMITS, new RowWriter() {

@@ -29,7 +29,7 @@ final class SqlCommand {
             "  --folder=FOLDER  folder of the history, default: data/history",
             "  --rows=N         most rows of a table, default: 1000",
             "",
-            "Tables: ticks, bars, signals, trades and books. Each has the columns day and time. Example:",
+            "Tables: ticks, quotes, splits, bars, signals, trades and books. Each has day and time. Example:",
             "  ./bourse sql \"SELECT symbol, sum(volume) FROM bars WHERE day = current_date GROUP BY symbol\"");
     private static final Set<String> FORMATS = Set.of("table", "csv", "json", "parquet");
     private static final Path FOLDER = Path.of("data", "history");

@@ -42,7 +42,10 @@ class HistoryDocumentTest {
         Instant now = Instant.now();
         long time = now.toEpochMilli() * 1_000;
         RowBuilder rows = new RowBuilder();
-        rows.row(time).put("AERO01").put(1).put(2_250, 2).put(10, 0).end();
+        for (String kind : List.of("bid", "")) {
+            rows.row(time).put("AERO01").put(rows.rows() + 1).put(2_250, 2).put(10, 0);
+            rows.skip().put(kind).skip().skip().end();
+        }
         record(history, HistoryTable.TICKS, rows);
         rows.row(time)
                 .put("AERO01")
@@ -70,6 +73,8 @@ class HistoryDocumentTest {
                 .put("22.5")
                 .put("9")
                 .put("buy")
+                .put(225)
+                .put(9)
                 .end();
         record(history, HistoryTable.TRADES, rows);
         new ParquetFiles(history).convert(LocalDate.ofInstant(now, ZoneOffset.UTC));

@@ -8,11 +8,19 @@ import dev.bourse.history.query.CsvRows;
 import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.query.QueryException;
 import dev.bourse.history.query.QueryLimits;
+import dev.bourse.history.record.BatchRows;
 import dev.bourse.history.record.RowBuilder;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.Journal;
 import dev.bourse.history.storage.ParquetFiles;
 import dev.bourse.history.table.HistoryTable;
+import dev.bourse.history.table.TickSql;
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.instrument.Universe;
+import dev.bourse.shared.message.BatchHeader;
+import dev.bourse.shared.message.TickBatch;
+import dev.bourse.shared.message.TickBatchBuilder;
+import dev.bourse.shared.message.TickFlags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +47,8 @@ class HistoryQueryTest {
     private HistoryFolder history;
     private ParquetFiles files;
     private HistoryDatabase database;
+    private final TickBatchBuilder batch = new TickBatchBuilder(100);
+    private long numbered;
 
     @BeforeEach
     void open() {
@@ -59,8 +69,29 @@ class HistoryQueryTest {
                 .put(cents, 2)
                 .put(10, 0)
                 .put(sequence % 2 == 0 ? "buy" : "sell")
+                .skip()
+                .skip()
+                .skip()
                 .end();
         return rows;
+    }
+
+    private void add(long seconds, long cents, long size, int flags) {
+        batch.add(0, ++numbered, NOON.plusSeconds(seconds).toEpochMilli(), cents, size, flags, 0);
+    }
+
+    /** Records the added ticks as one segment, and converts it. */
+    private void convertAdded() throws IOException, SQLException {
+        RowBuilder rows = new RowBuilder();
+        BatchRows batches = new BatchRows(rows);
+        TickBatch ticks = batch.build(new BatchHeader(0, 1, 1, 0, 0, 0));
+        batches.unknown(ticks, Universe.of(List.of(new Instrument(0, "M&M 'B'", 2, 0, 1, 1, 0))));
+        batches.add(ticks, BatchRows.Filter.ALL);
+        try (Journal journal = Journal.open(history, HistoryTable.TICKS)) {
+            journal.append(rows.lines(), "1");
+            journal.roll();
+        }
+        files.convert(TODAY);
     }
 
     private String query(String sql) throws IOException {
@@ -105,6 +136,46 @@ class HistoryQueryTest {
             assertEquals(expected, query(bars));
             assertEquals("n\n7\n", query("SELECT count(*) AS n FROM ticks WHERE day = '2026-12-22'"));
         }
+    }
+
+    @Test
+    void barsFollowConditionsAndLaterCancelsAndFinerPrices() throws IOException, SQLException {
+        add(0, 90, 1, TickFlags.NO_LAST);
+        add(1, 100, 2, TickFlags.TRADE);
+        add(1, 100, 2, TickFlags.TRADE);
+        add(2, 999, 4, TickFlags.TRADE);
+        add(3, 500, 8, TickFlags.VOLUME_ONLY);
+        add(60, 101, 1, TickFlags.TRADE);
+        convertAdded();
+        add(1, 100, 2, TickFlags.CANCEL);
+        add(2, 999, 4, TickFlags.CANCEL);
+        add(60, 101, 1, TickFlags.CANCEL);
+        add(4, -259_156_993_297_133L, 16, TickFlags.extraDecimals(18, 0));
+        convertAdded();
+        String bars = "SELECT open, high, close, volume, trades FROM bars";
+        String expected = "open,high,close,volume,trades\n1,1,-0.00000259156993297133,27,4\n";
+
+        assertEquals(expected, query(bars));
+        files.convert(TODAY.plusDays(1));
+        assertEquals(expected, query(bars));
+        assertEquals("price\n0.9\n1\n5\n-0.00000259156993297133\n", query("SELECT price FROM ticks ORDER BY time"));
+    }
+
+    @Test
+    void quotesAndSplitsAreTablesOfTheirOwn() throws IOException, SQLException {
+        add(0, 100, 1, TickFlags.BID | TickFlags.ASK_FOLLOWS);
+        add(0, 103, 1, TickFlags.ASK);
+        add(1, 103, 1, TickFlags.BUY);
+        add(2, 0, 0, TickFlags.ASK | TickFlags.EMPTY);
+        add(3, 100, 1, TickFlags.SELL);
+        add(4, 3, 2, TickFlags.SPLIT);
+        convertAdded();
+
+        assertEquals(
+                "price,bid,ask,mid\n1.03,1,1.03,1.015\n1,1,,\n",
+                query("SELECT price, bid, ask, mid FROM ticks ASOF JOIN quotes USING (symbol, time) ORDER BY time"));
+        assertEquals("new_shares,old_shares\n3,2\n", query("SELECT new_shares, old_shares FROM splits"));
+        assertEquals("close\n1.015\n", query("SELECT close FROM (" + TickSql.barsOfMid("M&M 'B'") + ")"));
     }
 
     @Test
@@ -153,7 +224,10 @@ class HistoryQueryTest {
                     .put(1)
                     .put(9_999_999_999_999L, 9)
                     .put(10_000_000_000_000L, 0)
-                    .put("")
+                    .skip()
+                    .skip()
+                    .skip()
+                    .skip()
                     .end();
             journal.append(rows.lines(), "1");
             journal.roll();

@@ -4,6 +4,7 @@ import dev.bourse.history.query.QueryException.Reason;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
+import dev.bourse.history.table.TickSql;
 import dev.bourse.tables.DuckDb;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * A database in memory with views of a history. It can read the history's folder only, and cannot change files or
@@ -86,8 +88,12 @@ final class Sandbox implements AutoCloseable {
         List<String> words = List.of(sql.split("\\W+"));
         boolean all = sql.contains("information_schema") || sql.contains("duckdb_");
         for (HistoryTable table : HistoryTable.values()) {
-            if (all || words.contains(table.word())) {
-                define(table.word(), HistorySql.view(table, history.files(table.word())));
+            Map<String, UnaryOperator<String>> ofTable =
+                    table == HistoryTable.TICKS ? TickSql.VIEWS : Map.of(table.word(), UnaryOperator.identity());
+            for (Map.Entry<String, UnaryOperator<String>> view : ofTable.entrySet()) {
+                if (all || words.contains(view.getKey())) {
+                    define(view.getKey(), view.getValue().apply(HistorySql.rows(table, history.files(table.word()))));
+                }
             }
         }
         if (all || words.contains(HistorySql.BARS)) {
@@ -100,8 +106,7 @@ final class Sandbox implements AutoCloseable {
     private void define(String name, String view) throws SQLException {
         if (!view.equals(views.get(name))) {
             try (Statement statement = connection.createStatement()) {
-                statement.execute("DROP VIEW IF EXISTS " + name);
-                statement.execute(view);
+                statement.execute("CREATE OR REPLACE VIEW " + name + " AS " + view);
             }
             views.put(name, view);
         }

@@ -1,5 +1,6 @@
 package dev.bourse.history.record;
 
+import dev.bourse.shared.instrument.Decimals;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.Universe;
 import dev.bourse.shared.message.Batch;
@@ -10,6 +11,7 @@ import dev.bourse.shared.message.TickBatch;
 import dev.bourse.shared.message.TickFlags;
 import java.math.BigDecimal;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -19,6 +21,14 @@ import java.util.stream.LongStream;
 public final class BatchRows {
     private static final int MICROS = 1_000;
     static final int STRENGTH_DECIMALS = 4;
+
+    /** By {@link TickFlags#kind}. A trade has none, so a search for other kinds skips files of trades. */
+    private static final List<String> KINDS = List.of("", "bid", "ask", "cancel", "split");
+
+    private static final int USUAL_DECIMALS = 9;
+
+    /** A column with 20 decimals has 18 digits before the point. */
+    private static final long PRICE_LIMIT = Decimals.power(18);
 
     private final RowBuilder rows;
     /** Ticks of a removed instrument may still be in the log. */
@@ -77,15 +87,30 @@ public final class BatchRows {
         for (int i = 0; i < ticks.size(); i++) {
             Instrument instrument = known.get(ticks.instrument(i));
             if (instrument != null && filter.isNew(instrument.symbol(), ticks.time(i))) {
-                rows.row(ticks.time(i) * MICROS)
-                        .put(instrument.symbol())
-                        .put(ticks.sequence(i))
-                        .put(ticks.price(i), instrument.priceDecimals())
-                        .put(ticks.size(i), instrument.sizeDecimals())
-                        .put(aggressor(ticks.flags(i)))
-                        .end();
+                rows.row(ticks.time(i) * MICROS).put(instrument.symbol()).put(ticks.sequence(i));
+                putValues(instrument, ticks.price(i), ticks.size(i), ticks.flags(i));
+                rows.end();
             }
         }
+    }
+
+    private void putValues(Instrument instrument, long price, long size, int flags) {
+        int kind = TickFlags.kind(flags);
+        boolean shares = kind == TickFlags.SPLIT;
+        int decimals = shares ? 0 : instrument.priceDecimals() + TickFlags.extraPriceDecimals(flags);
+        int sizeDecimals = shares ? 0 : instrument.sizeDecimals() + TickFlags.extraSizeDecimals(flags);
+        if ((flags & TickFlags.EMPTY) != 0 || (decimals == 0 && Math.abs(price) >= PRICE_LIMIT)) {
+            rows.skip();
+        } else {
+            rows.put(price, decimals);
+        }
+        rows.put(size, sizeDecimals);
+        boolean fine = decimals > USUAL_DECIMALS
+                && BigDecimal.valueOf(price, decimals).stripTrailingZeros().scale() > USUAL_DECIMALS;
+        rows.put(aggressor(flags))
+                .put(KINDS.get(kind))
+                .put(TickFlags.withoutDecimals(flags))
+                .put(fine ? "true" : "");
     }
 
     private static String aggressor(int flags) {

@@ -41,7 +41,7 @@ public record HistoryFolder(Path path) {
 
     /** An empty file with the types of a table, see {@link NarrowDecimals}. */
     Path types(String table) {
-        return day(table, DAY_OF_TYPES).resolve("types" + HistoryFiles.PARQUET);
+        return day(table, DAY_OF_TYPES).resolve(HistoryFiles.TYPES);
     }
 
     /** Puts the file with a table's types before other files of it. */
@@ -62,8 +62,8 @@ public record HistoryFolder(Path path) {
         HistoryFiles found = HistoryFiles.of(journalNames(table), parquetNames(table));
         return new HistoryFiles(
                 complete(found.journals(), journal(table)::resolve),
-                complete(found.merged(), table(table)::resolve),
-                complete(found.parts(), table(table)::resolve));
+                typed(table, complete(found.merged(), table(table)::resolve)),
+                typed(table, complete(found.parts(), table(table)::resolve)));
     }
 
     /** The files of the bars. They have no text files, because they are computed from those of the ticks. */

@@ -68,7 +68,7 @@ final class NarrowDecimals {
         return names;
     }
 
-    private static boolean isTrue(Statement statement, String query) throws SQLException {
+    static boolean isTrue(Statement statement, String query) throws SQLException {
         try (ResultSet answer = statement.executeQuery(query)) {
             return answer.next() && answer.getBoolean(1);
         }

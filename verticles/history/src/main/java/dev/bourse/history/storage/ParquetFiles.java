@@ -4,6 +4,7 @@ import dev.bourse.history.table.HistoryFiles;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.history.table.Segments;
+import dev.bourse.history.table.TickSql;
 import dev.bourse.shared.file.PrivateFiles;
 import dev.bourse.tables.DuckDb;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.LocalDate;
@@ -35,6 +37,9 @@ public final class ParquetFiles {
     private static final String FORMAT = "(FORMAT parquet, COMPRESSION zstd";
     /** Bars are sorted by symbol. A query for one of them reads one small group of rows. */
     private static final String BARS_FORMAT = FORMAT + ", ROW_GROUP_SIZE 65536";
+
+    private static final String JOIN_CANCELLED =
+            " JOIN cancelled c ON r.symbol = c.symbol AND date_trunc('minute', r.time) = c.minute";
 
     private final HistoryFolder history;
     private long bytes;
@@ -97,15 +102,94 @@ public final class ParquetFiles {
         try (Connection connection = DuckDb.open(MEGABYTES, 1);
                 Statement statement = connection.createStatement()) {
             spillIntoHistory(statement);
-            String rows = HistorySql.journals(table, List.of(text.toString()));
-            List<String> written = write(statement, rows, table.word(), segment);
+            boolean fine = Files.exists(history.types(table.word()));
+            List<String> written =
+                    write(statement, HistorySql.journals(table, List.of(text.toString()), fine), table.word(), segment);
             if (table == HistoryTable.TICKS && !written.isEmpty()) {
                 // This takes less time than reading the text again.
                 String ticks = HistorySql.parquet("*", written);
-                write(statement, HistorySql.barsOf(ticks) + " ORDER BY symbol, time", HistorySql.BARS, segment);
+                if (!fine && exists(statement, ticks + " WHERE fine")) {
+                    String rows = HistorySql.journals(table, List.of(text.toString()), true);
+                    writeTypes(statement, HistorySql.BARS, HistorySql.barsOf(rows));
+                    writeTypes(statement, table.word(), rows);
+                    write(statement, rows, table.word(), segment);
+                }
+                String bars = HistorySql.barsOf(reopenCancelledMinutes(statement, ticks, segment));
+                write(statement, bars + " ORDER BY symbol, time", HistorySql.BARS, segment);
             }
         }
         Files.delete(text);
+    }
+
+    private static boolean exists(Statement statement, String rows) throws SQLException {
+        return NarrowDecimals.isTrue(statement, "SELECT EXISTS (" + rows + ")");
+    }
+
+    /** From now on, all files of the table are read with the types of these rows. */
+    private void writeTypes(Statement statement, String table, String rows) throws IOException, SQLException {
+        move(stage(statement, table, "FROM (" + rows + ") LIMIT 0"), history.types(table));
+    }
+
+    /**
+     * Deletes the earlier bars of each minute in which a segment cancels a trade. Returns the trades for the segment's
+     * bars, which include all that remain of these minutes. Can be repeated after a crash.
+     */
+    private String reopenCancelledMinutes(Statement statement, String ticks, Segments segment)
+            throws IOException, SQLException {
+        statement.execute(
+                "CREATE TABLE cancelled AS SELECT DISTINCT day, symbol, date_trunc('minute', time) AS minute FROM ("
+                        + ticks + ") WHERE kind = 'cancel'");
+        List<String> days = new ArrayList<>();
+        try (ResultSet found = statement.executeQuery("SELECT DISTINCT day::VARCHAR FROM cancelled")) {
+            while (found.next()) {
+                days.add(found.getString(1));
+            }
+        }
+
+        StringBuilder all = new StringBuilder(ticks);
+        for (String day : days) {
+            for (Segments file : before(segment, HistorySql.BARS, day)) {
+                String bars = rows(HistorySql.BARS, day, List.of(file));
+                if (exists(statement, bars + " r SEMI" + JOIN_CANCELLED)) {
+                    Path rest = stage(
+                            statement, HistorySql.BARS, bars + " r ANTI" + JOIN_CANCELLED + " ORDER BY symbol, time");
+                    publish(statement, rest, HistorySql.BARS, HistoryFiles.dayFolder(day), file);
+                }
+            }
+            List<Segments> earlier = before(segment, HistoryTable.TICKS.word(), day);
+            if (!earlier.isEmpty()) {
+                all.append(" UNION ALL BY NAME ")
+                        .append(rows(HistoryTable.TICKS.word(), day, earlier))
+                        .append(" r SEMI" + JOIN_CANCELLED);
+            }
+        }
+        return days.isEmpty() ? ticks : TickSql.standing(all.toString());
+    }
+
+    private List<Segments> before(Segments segment, String table, String day) {
+        return history.segments(table, day).stream()
+                .filter(file -> file.last() < segment.first())
+                .toList();
+    }
+
+    /** Selects the rows of some files of a day. */
+    private String rows(String table, String day, List<Segments> files) {
+        List<String> paths = files.stream()
+                .map(file -> history.day(table, day)
+                        .resolve(file.fileName() + HistoryFiles.PARQUET)
+                        .toString())
+                .toList();
+        return HistorySql.parquet("*", history.typed(table, paths));
+    }
+
+    /** Writes rows of one day to a file in the staging folder. */
+    private Path stage(Statement statement, String table, String rows) throws IOException, SQLException {
+        delete(history.staging());
+        PrivateFiles.folder(history.staging());
+        Path file = history.staging().resolve("rows");
+        statement.execute("COPY (SELECT * EXCLUDE (day) FROM (" + rows + ")) TO " + HistorySql.quoted(file.toString())
+                + " " + format(table) + ")");
+        return file;
     }
 
     /** Writes one file for each day of the rows. Returns their paths. */
@@ -166,26 +250,15 @@ public final class ParquetFiles {
     }
 
     private void merge(String table, String day, List<Segments> run) throws IOException, SQLException {
-        Path folder = history.day(table, day);
-        List<String> paths = run.stream()
-                .map(segments -> folder.resolve(segments.fileName() + HistoryFiles.PARQUET)
-                        .toString())
-                .toList();
-        String rows = HistorySql.parquet("*", history.typed(table, paths));
-        Path staging = history.staging();
-        delete(staging);
-        PrivateFiles.folder(staging);
-        Path merged = staging.resolve("merged");
+        String rows = rows(table, day, run);
         try (Connection connection = DuckDb.open(MEGABYTES, 1);
                 Statement statement = connection.createStatement()) {
             spillIntoHistory(statement);
             String sorted =
                     table.equals(HistorySql.BARS) ? HistorySql.joinedBars(rows) + " ORDER BY symbol, time" : rows;
-            statement.execute("COPY (SELECT * EXCLUDE (day) FROM (" + sorted + ")) TO "
-                    + HistorySql.quoted(merged.toString()) + " " + format(table) + ")");
             publish(
                     statement,
-                    merged,
+                    stage(statement, table, sorted),
                     table,
                     HistoryFiles.dayFolder(day),
                     new Segments(run.getFirst().first(), run.getLast().last()));

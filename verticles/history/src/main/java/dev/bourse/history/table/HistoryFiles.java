@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The files of one table that a query reads. Each row is in one of them.
@@ -20,6 +21,9 @@ public record HistoryFiles(List<String> journals, List<String> merged, List<Stri
     /** Ending of the Parquet files. */
     public static final String PARQUET = ".parquet";
 
+    /** An empty first file, from which readers take the types of a table. */
+    public static final String TYPES = "types" + PARQUET;
+
     private static final String DAY = "day=";
     /** A day is finished if it has one file, and this number of later segments had no row of it. */
     private static final int FINISHED_AFTER = 2;
@@ -29,6 +33,11 @@ public record HistoryFiles(List<String> journals, List<String> merged, List<Stri
         journals = List.copyOf(journals);
         merged = List.copyOf(merged);
         parts = List.copyOf(parts);
+    }
+
+    /** Whether a file sets the types. The ticks have one since their first price with more than nine decimals. */
+    boolean hasTypes() {
+        return Stream.concat(merged.stream(), parts.stream()).anyMatch(path -> path.endsWith(TYPES));
     }
 
     /** The name of a day's folder, such as {@code day=2026-12-22}. */

@@ -1,5 +1,6 @@
 package dev.bourse.history.table;
 
+import dev.bourse.shared.message.TickFlags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -21,16 +22,17 @@ public final class HistorySql {
     private static final String ORDER = "(epoch_us(time)::HUGEINT * 1000000000000 + sequence)";
 
     /** The value of a tick. From 10^15 on it is null, so that no sum can stop the conversion by an overflow. */
-    private static final String VALUE = "try((price::DECIMAL(28,9) * quantity::DECIMAL(28,9))::DECIMAL(33,18))";
+    private static final String VALUE = "coalesce(try((price * counted)::DECIMAL(33,18)),"
+            + " try((price::DECIMAL(28,9) * counted)::DECIMAL(33,18)))";
 
     private static final String BAR_KEY = "day, date_trunc('minute', time) AS time, symbol";
 
     private HistorySql() {}
 
     /** Selects the rows of text files, with a column {@code day}. */
-    public static String journals(HistoryTable table, List<String> paths) {
+    public static String journals(HistoryTable table, List<String> paths, boolean fine) {
         String types = table.columns().stream()
-                .map(column -> quoted(column.name()) + ": " + quoted(column.type()))
+                .map(column -> quoted(column.name()) + ": " + quoted(column.type(fine)))
                 .collect(Collectors.joining(", "));
         return "SELECT make_timestamp(time)::DATE AS day, make_timestamp(time) AS time, " + names(table)
                 + " FROM read_csv(" + list(paths)
@@ -45,15 +47,30 @@ public final class HistorySql {
                 + ", hive_partitioning=true, hive_types={'day': DATE})";
     }
 
-    /** Computes one-minute bars of the ticks that a query selects. */
+    /**
+     * Computes one-minute bars of the trades among the ticks that a query selects. A trade that sets only high and low
+     * ranks behind all others for open and close.
+     */
     public static String barsOf(String ticks) {
-        return "SELECT " + BAR_KEY + ", arg_min(price, " + ORDER + ") AS open, max(price) AS high, min(price) AS low,"
-                + " arg_max(price, " + ORDER + ") AS close, sum(quantity) AS volume, count(*) AS trades,"
-                + " sum(if(aggressor = 'buy', quantity, 0)) AS buy_volume,"
-                + " sum(if(aggressor = 'sell', quantity, 0)) AS sell_volume,"
-                + " coalesce(sum(" + VALUE + "), 0) AS turnover,"
-                + " min(" + ORDER + ")::DECIMAL(38,0) AS opened, max(" + ORDER + ")::DECIMAL(38,0) AS closed"
-                + " FROM (" + ticks + ") GROUP BY ALL";
+        String trades = """
+            SELECT *, if(%2$s, price, NULL) AS extreme, if(%4$s, quantity, 0) AS counted,
+              CASE WHEN %3$s THEN %1$s WHEN %2$s THEN %1$s + 1e32::HUGEINT END AS opening,
+              CASE WHEN %3$s THEN %1$s WHEN %2$s THEN -%1$s END AS closing
+            FROM (%5$s) WHERE kind IS NULL AND (%2$s OR %3$s OR %4$s)
+            """.formatted(
+                        ORDER,
+                        TickSql.without(TickFlags.NO_HIGH_LOW),
+                        TickSql.without(TickFlags.NO_LAST),
+                        TickSql.without(TickFlags.NO_VOLUME),
+                        ticks);
+        return """
+            SELECT %s, arg_min(price, opening) AS open, max(extreme) AS high, min(extreme) AS low,
+              arg_max(price, closing) AS close, sum(counted) AS volume, count_if(%s)::BIGINT AS trades,
+              sum(if(aggressor = 'buy', counted, 0)) AS buy_volume,
+              sum(if(aggressor = 'sell', counted, 0)) AS sell_volume, coalesce(sum(%s), 0) AS turnover,
+              min(opening)::DECIMAL(38,0) AS opened, max(closing)::DECIMAL(38,0) AS closed
+            FROM (%s) GROUP BY ALL
+            """.formatted(BAR_KEY, TickSql.without(TickFlags.NO_VOLUME | TickFlags.NO_COUNT), VALUE, trades);
     }
 
     /** Joins the bars of different ticks in the same minute. */
@@ -66,8 +83,8 @@ public final class HistorySql {
                 + " FROM (" + bars + ") GROUP BY day, time, symbol";
     }
 
-    /** The view of a recorded table. */
-    public static String view(HistoryTable table, HistoryFiles files) {
+    /** Selects all rows of a recorded table. */
+    public static String rows(HistoryTable table, HistoryFiles files) {
         List<String> parts = new ArrayList<>();
         String columns = "day, time, " + names(table);
         List<String> parquet = new ArrayList<>(files.merged());
@@ -76,12 +93,12 @@ public final class HistorySql {
             parts.add(parquet(columns, parquet));
         }
         if (!files.journals().isEmpty()) {
-            parts.add(journals(table, files.journals()));
+            parts.add(journals(table, files.journals(), files.hasTypes()));
         }
         if (parts.isEmpty()) {
-            parts.add(empty(table));
+            parts.add(empty(table, false));
         }
-        return "CREATE VIEW " + table.word() + " AS " + String.join(" UNION ALL ", parts);
+        return String.join(" UNION ALL ", parts);
     }
 
     /**
@@ -93,8 +110,9 @@ public final class HistorySql {
      */
     public static String barsView(HistoryFiles bars, HistoryFiles ticks) {
         String columns = "day, time, symbol, open, high, low, close, volume, trades, buy_volume, sell_volume, turnover";
-        String recent =
-                ticks.journals().isEmpty() ? empty(HistoryTable.TICKS) : journals(HistoryTable.TICKS, ticks.journals());
+        String recent = ticks.journals().isEmpty()
+                ? empty(HistoryTable.TICKS, ticks.hasTypes())
+                : journals(HistoryTable.TICKS, ticks.journals(), ticks.hasTypes());
         String finished = "";
         String days = "";
         if (!bars.merged().isEmpty()) {
@@ -118,8 +136,7 @@ public final class HistorySql {
             divided += " UNION ALL BY NAME " + parquet("*", bars.parts()) + " SEMI JOIN divided USING (time)";
         }
         selects.add("SELECT " + columns + " FROM (" + joinedBars(divided) + ")");
-        return "CREATE VIEW " + BARS + " AS " + finished + "SELECT * FROM (" + with
-                + String.join(" UNION ALL ", selects) + ")" + days;
+        return finished + "SELECT * FROM (" + with + String.join(" UNION ALL ", selects) + ")" + days;
     }
 
     /** A list of texts as an SQL literal. */
@@ -142,10 +159,10 @@ public final class HistorySql {
         return table.columns().stream().map(HistoryTable.Column::name).collect(Collectors.joining(", "));
     }
 
-    private static String empty(HistoryTable table) {
+    private static String empty(HistoryTable table, boolean fine) {
         return "SELECT NULL::DATE AS day, NULL::TIMESTAMP AS time, "
                 + table.columns().stream()
-                        .map(column -> "NULL::" + column.type() + " AS " + column.name())
+                        .map(column -> "NULL::" + column.type(fine) + " AS " + column.name())
                         .collect(Collectors.joining(", "))
                 + " WHERE false";
     }

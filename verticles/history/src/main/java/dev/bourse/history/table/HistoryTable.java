@@ -8,13 +8,19 @@ import java.util.Locale;
  * are exact decimals.
  */
 public enum HistoryTable {
-    /** The ticks of the analysis. */
+    /**
+     * The ticks of the analysis. See {@link TickSql} for their kinds. A price is fine if it has more than nine
+     * decimals.
+     */
     TICKS(
             new Column("symbol", "VARCHAR"),
             new Column("sequence", "BIGINT"),
             new Column("price", Column.DECIMAL),
             new Column("quantity", Column.DECIMAL),
-            new Column("aggressor", "VARCHAR")),
+            new Column("aggressor", "VARCHAR"),
+            new Column("kind", "VARCHAR"),
+            new Column("flags", "INTEGER"),
+            new Column("fine", "BOOLEAN")),
     /** The signals of the analysis. */
     SIGNALS(
             new Column("symbol", "VARCHAR"),
@@ -59,6 +65,14 @@ public enum HistoryTable {
     public record Column(String name, String type) {
         /** Has room for every scaled long with up to nine decimals. */
         public static final String DECIMAL = "DECIMAL(28,9)";
+
+        /**
+         * The type in a history with or without fine prices. They are not the rule, since their products overflow
+         * early.
+         */
+        String type(boolean fine) {
+            return fine && name.equals("price") ? "DECIMAL(38,20)" : type;
+        }
     }
 
     /** Name of the table in SQL, and of its folder. */

@@ -196,7 +196,7 @@ public final class InstrumentState {
         }
         if (newestTrade < 0 && TickFlags.setsLast(flags) && best.hasBothSides()) {
             if (best.hasOddSpread()) {
-                units.refinePrices();
+                units.refinePrices(scale().price() + 1);
             }
             source = Source.MIDS;
             long mid = best.mid(1);

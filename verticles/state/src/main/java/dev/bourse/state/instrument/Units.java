@@ -1,5 +1,6 @@
 package dev.bourse.state.instrument;
 
+import dev.bourse.shared.bar.Split;
 import dev.bourse.shared.instrument.Decimals;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.Scale;
@@ -108,11 +109,11 @@ final class Units {
         }
     }
 
-    /** Gives prices a further decimal if there is room for it. */
-    void refinePrices() {
+    /** Gives prices these decimals, as far as there is room for them. */
+    void refinePrices(int decimals) {
         price = 0;
         size = 0;
-        admit(prices.extra() + 1, sizes.extra());
+        admit(decimals - instrument.priceDecimals(), sizes.extra());
     }
 
     /** Whether a split at this time or a later one was applied. */
@@ -120,8 +121,9 @@ final class Units {
         return splitTime >= time;
     }
 
-    /** Applies a split. Returns false and changes nothing if a price or size would be out of range. */
+    /** Applies a split. Returns false and changes no value if a price or size would be out of range. */
     boolean split(long time, long after, long before) {
+        refinePrices(Split.PRICE_DECIMALS);
         Ratio shares = Ratio.of(after, before);
         if (after < 1 || before < 1 || !shares.inverse().fits(prices.largest()) || !shares.fits(sizes.largest())) {
             return false;

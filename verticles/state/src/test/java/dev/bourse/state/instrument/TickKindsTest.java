@@ -127,8 +127,8 @@ class TickKindsTest {
     @Property(tries = 20)
     void afterASplitThePastLooksAsIfItHadTradedInNewShares(@ForAll long seed) {
         List<ScaledTrade> trades = trades(new Random(seed), 200);
-        Market splitting = new Market(2, 0);
-        Market adjusted = new Market(2, 0);
+        Market splitting = new Market(6, 0);
+        Market adjusted = new Market(6, 0);
         for (ScaledTrade trade : trades) {
             splitting.tick(trade.time(), trade.price() * 3, trade.size() * 2, trade.flags());
             adjusted.tick(trade.time(), trade.price() * 2, trade.size() * 3, trade.flags());
@@ -160,6 +160,14 @@ class TickKindsTest {
 
         assertThat(growing.columns()).isEqualTo(fine.columns());
         assertThat(growing.bars()).isEqualTo(fine.bars());
+    }
+
+    @Test
+    void aSplitAddsTheDecimalsThatItNeeds() {
+        market.tick(0, 10_001, 1, TRADE);
+        market.tick(1, 4, 1, SPLIT);
+
+        assertThat(market.values("last session_volume")).isEqualTo("25.0025 4");
     }
 
     @Test
