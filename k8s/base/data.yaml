@@ -119,6 +119,8 @@ spec:
               drop:
                 - ALL
           volumeMounts:
+            - name: analysis
+              mountPath: /data
             - name: cluster
               mountPath: /etc/bourse
               readOnly: true
@@ -138,6 +140,15 @@ spec:
         - name: temporary
           emptyDir:
             sizeLimit: 256Mi
+  # The analysis continues from these files after all pods have stopped.
+  volumeClaimTemplates:
+    - metadata:
+        name: analysis
+      spec:
+        accessModes: ["ReadWriteOnce"]
+        resources:
+          requests:
+            storage: 5Gi
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -116,6 +116,8 @@ spec:
               drop:
                 - ALL
           volumeMounts:
+            - name: analysis
+              mountPath: /data
             - name: cluster
               mountPath: /etc/bourse
               readOnly: true
@@ -128,6 +130,15 @@ spec:
         - name: temporary
           emptyDir:
             sizeLimit: 256Mi
+  # The analysis continues from these files after all pods have stopped.
+  volumeClaimTemplates:
+    - metadata:
+        name: analysis
+      spec:
+        accessModes: ["ReadWriteOnce"]
+        resources:
+          requests:
+            storage: 5Gi
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

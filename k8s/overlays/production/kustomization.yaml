@@ -46,6 +46,7 @@ configMapGenerator:
       # Number of members with data: see docs/operations.md, network partitions.
       - BOURSE_CLUSTER_SIZE=6
       - BOURSE_CLUSTER_MINIMUM=3
+      - BOURSE_LOG_FOLDERS=6
 patches:
   - path: web-pods.yaml
   # The zones must be balanced. Otherwise a pod waits.

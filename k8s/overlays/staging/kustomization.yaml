@@ -21,5 +21,6 @@ configMapGenerator:
       # Number of members with data: see docs/operations.md, network partitions.
       - BOURSE_CLUSTER_SIZE=6
       - BOURSE_CLUSTER_MINIMUM=3
+      - BOURSE_LOG_FOLDERS=6
 patches:
   - path: two-web-pods.yaml

@@ -1,17 +1,13 @@
 package dev.bourse.shared.cluster;
 
 import dev.bourse.shared.file.PrivateFiles;
-import dev.bourse.shared.file.RecordFile;
 import dev.bourse.shared.log.Checkpoint;
 import dev.bourse.shared.log.Checkpoints;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -21,7 +17,7 @@ final class DiskCheckpointStore implements CheckpointStore {
     private final Path folder;
     private final Map<Integer, Stored> partitions = new HashMap<>();
 
-    private record Stored(RecordFile file, Checkpoints checkpoints) {}
+    private record Stored(Path file, Checkpoints checkpoints) {}
 
     DiskCheckpointStore(WorkerExecutor disk, Path folder) {
         this.disk = disk;
@@ -49,7 +45,7 @@ final class DiskCheckpointStore implements CheckpointStore {
                         Stored stored = stored(partition);
                         Optional<Checkpoints> added = stored.checkpoints().add(epoch, checkpoint, safe);
                         if (added.isPresent()) {
-                            write(stored.file(), added.get());
+                            CheckpointFile.write(stored.file(), added.get());
                         }
                         return put(partition, epoch, stored, added);
                     }
@@ -78,29 +74,10 @@ final class DiskCheckpointStore implements CheckpointStore {
     private Stored stored(int partition) throws IOException {
         Stored known = partitions.get(partition);
         if (known == null) {
-            List<Checkpoint> read = new ArrayList<>();
-            RecordFile file = RecordFile.open(
-                    PrivateFiles.folder(folder).resolve(partition + ".checkpoints"), record -> read.add(read(record)));
-            // The epochs begin again at 1.
-            known = new Stored(file, new Checkpoints(0, read));
+            Path file = PrivateFiles.folder(folder).resolve(partition + ".checkpoints");
+            known = new Stored(file, CheckpointFile.read(file));
             partitions.put(partition, known);
         }
         return known;
-    }
-
-    private static Checkpoint read(ByteBuffer record) {
-        long sequence = record.getLong();
-        byte[] bytes = new byte[record.remaining()];
-        record.get(bytes);
-        return new Checkpoint(sequence, bytes);
-    }
-
-    private static void write(RecordFile file, Checkpoints checkpoints) throws IOException {
-        file.replace(checkpoints.newestFirst().stream()
-                .map(checkpoint -> ByteBuffer.allocate(Long.BYTES + checkpoint.bytes().length)
-                        .putLong(checkpoint.sequence())
-                        .put(checkpoint.bytes())
-                        .array())
-                .toList());
     }
 }

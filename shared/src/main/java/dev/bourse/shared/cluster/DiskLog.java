@@ -8,6 +8,7 @@ import dev.bourse.shared.log.LogMark;
 import dev.bourse.shared.log.LogSlice;
 import dev.bourse.shared.log.Overflow;
 import dev.bourse.shared.log.PartitionLog;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import java.util.Optional;
  * The log of one partition in memory and in a file. The file has the whole log, then the changes since. It is rewritten
  * when most of its entries were dropped. Methods block. Safe for all threads.
  */
-final class DiskLog {
+final class DiskLog implements Closeable {
     private static final byte WHOLE = 0;
     private static final byte ENTRY = 1;
     private static final byte MARK = 2;
@@ -36,6 +37,25 @@ final class DiskLog {
         log.forgetEpochs();
         log.keepTrimmed(spareBytes);
         written = log.head().last();
+    }
+
+    /** Writes a log to a file, in place of what that had. */
+    DiskLog(Path path, PartitionLog whole) throws IOException {
+        log = whole;
+        file = RecordFile.create(path, records());
+        written = log.head().last();
+    }
+
+    /** Reads the log in a file. It accepts any writer. */
+    static PartitionLog load(Path path) throws IOException {
+        try (DiskLog stored = new DiskLog(path, 0)) {
+            return stored.log;
+        }
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        file.close();
     }
 
     private void restore(ByteBuffer record) {
@@ -120,10 +140,14 @@ final class DiskLog {
     }
 
     private void rewrite() throws IOException {
-        byte[] whole = log.toBytes();
-        file.replace(List.of(
-                ByteBuffer.allocate(1 + whole.length).put(WHOLE).put(whole).array()));
+        file.replace(records());
         written = log.head().last();
+    }
+
+    private List<byte[]> records() {
+        byte[] whole = log.toBytes();
+        return List.of(
+                ByteBuffer.allocate(1 + whole.length).put(WHOLE).put(whole).array());
     }
 
     private static byte[] rest(ByteBuffer record) {

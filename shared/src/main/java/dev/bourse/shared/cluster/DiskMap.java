@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Stores a small Hazelcast map in a file, which has each change. For a process without a cluster. */
+/**
+ * Stores a small Hazelcast map in a file, which has each change. The file is rewritten when most changes are outdated.
+ */
 final class DiskMap implements MapStore<Object, Object> {
     /** The maps with which the analysis continues: instruments, and what the feeds know. */
-    private static final List<String> NAMES = List.of(
+    static final List<String> NAMES = List.of(
             "bourse.instruments",
             "bourse.symbols",
             "bourse.counters",
@@ -36,16 +38,37 @@ final class DiskMap implements MapStore<Object, Object> {
     private static final ObjectInputFilter VALUES =
             ObjectInputFilter.Config.createFilter("java.lang.*;java.util.*;dev.bourse.**;!*");
 
+    /** The file is rewritten if it has this number of records more than twice the map. */
+    private static final int SPARE_RECORDS = 1_000;
+
     private final Map<Object, Object> entries = new LinkedHashMap<>();
     private final RecordFile file;
+    private int records;
 
     private DiskMap(Path path) throws IOException {
         file = RecordFile.open(path, this::restore);
+    }
+
+    /** Writes entries to a file, in place of what that had. */
+    DiskMap(Path path, Map<Object, Object> first) throws IOException {
+        entries.putAll(first);
+        file = RecordFile.create(path, current());
+        records = entries.size();
+    }
+
+    /** Reads the entries in a file. */
+    static Map<Object, Object> read(Path path) throws IOException {
+        DiskMap stored = new DiskMap(path);
+        stored.file.close();
+        return stored.entries;
+    }
+
+    private List<byte[]> current() throws IOException {
         List<byte[]> current = new ArrayList<>();
         for (Map.Entry<Object, Object> entry : entries.entrySet()) {
             current.add(bytes(entry.getKey(), entry.getValue()));
         }
-        file.replace(current);
+        return current;
     }
 
     /** Adds files for the maps to the configuration. */
@@ -106,7 +129,13 @@ final class DiskMap implements MapStore<Object, Object> {
     private void append(Object key, @Nullable Object value) {
         try {
             file.append(bytes(key, value));
+            if (++records > 2 * entries.size() + SPARE_RECORDS) {
+                file.replace(current());
+                records = entries.size();
+            }
         } catch (IOException failure) {
+            // The next change writes all entries, and so this one.
+            records = Integer.MAX_VALUE / 2;
             throw new UncheckedIOException(failure);
         }
     }
@@ -123,6 +152,7 @@ final class DiskMap implements MapStore<Object, Object> {
     private void restore(ByteBuffer change) {
         byte[] bytes = new byte[change.remaining()];
         change.get(bytes);
+        records++;
         try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(bytes))) {
             in.setObjectInputFilter(VALUES);
             Object key = in.readObject();

@@ -88,7 +88,10 @@ final class HazelcastConfiguration {
         filterClasses(config);
         configureBackups(config, options.backups());
         requireQuorum(config, quorumCheck, pauseDetector);
-        options.logs().folder().ifPresent(folder -> DiskMap.configure(config, folder));
+        options.logs()
+                .folder()
+                .filter(folder -> !options.join())
+                .ifPresent(folder -> DiskMap.configure(config, folder));
         if (options.quorum().size() > 0) {
             keepHighest(config);
         }

@@ -85,6 +85,11 @@ final class HazelcastInstruments implements InstrumentRegistry {
         return mirror.start().compose(loaded -> follower.settled());
     }
 
+    /** Completes when this process knows all instruments that are in the maps now. */
+    Future<Void> reload() {
+        return mirror.reload().compose(loaded -> follower.settled());
+    }
+
     @Override
     public Universe universe() {
         return follower.universe();

@@ -75,6 +75,11 @@ final class HazelcastReplayLog implements ReplayLog {
         return submit(partition, new LogProcessors.Head());
     }
 
+    /** A copy of a partition's log. */
+    Future<PartitionLog> whole(int partition) {
+        return submit(partition, new LogProcessors.Whole()).map(PartitionLog::of);
+    }
+
     private <R> Future<R> submit(int partition, EntryProcessor<Integer, PartitionLog, R> processor) {
         return calls.call(() -> map.submitToKey(partition, processor));
     }

@@ -8,12 +8,13 @@ import java.util.Optional;
  * The options of the replay logs.
  *
  * @param keeps whether ticks and checkpoints are stored in the cluster. False without a cluster
- * @param folder {@code log.folder}: where a process without a cluster stores ticks, signals, checkpoints and
- *     instruments. Empty if it begins again at each start
+ * @param folder {@code log.folder}: where a process stores ticks, signals, checkpoints and instruments. Empty if it
+ *     begins again at each start
+ * @param folders {@code log.folders}: number of members whose folders a new cluster reads before it works
  * @param ticksBytes maximum size of a partition's ticks. With a full log, feeds wait, drop ticks or merge them
  * @param signalsBytes maximum size of a partition's signals. The newest are kept
  */
-public record LogOptions(boolean keeps, Optional<Path> folder, long ticksBytes, long signalsBytes) {
+public record LogOptions(boolean keeps, Optional<Path> folder, int folders, long ticksBytes, long signalsBytes) {
     private static final int MEGABYTE = 1 << 20;
 
     /** Reads {@code log.*}. */
@@ -21,7 +22,8 @@ public record LogOptions(boolean keeps, Optional<Path> folder, long ticksBytes, 
         Optional<Path> folder = settings.text("log.folder").map(Path::of);
         return new LogOptions(
                 join,
-                join ? Optional.empty() : folder,
+                folder,
+                settings.integer("log.folders", 1, 1, 10_000),
                 (long) settings.integer("log.ticks-megabytes", 4, 1, 1_024) * MEGABYTE,
                 (long) settings.integer("log.signals-megabytes", 1, 1, 1_024) * MEGABYTE);
     }

@@ -15,6 +15,7 @@ import dev.bourse.shared.log.PartitionLog;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Entry processors that call {@link PartitionLog} on the member that has the log, and on its backup. */
@@ -32,6 +33,7 @@ final class LogProcessors {
             case Trim.ID -> new Trim(0);
             case Read.ID -> new Read(0, 0);
             case Head.ID -> new Head();
+            case Whole.ID -> new Whole();
             case SaveCheckpoint.ID -> new SaveCheckpoint(0);
             default -> throw new IllegalArgumentException("processor " + id + " is not known");
         };
@@ -237,6 +239,27 @@ final class LogProcessors {
         public LogHead process(Map.Entry<Integer, PartitionLog> entry) {
             PartitionLog log = entry.getValue();
             return log == null ? new PartitionLog().head() : log.head();
+        }
+
+        @Override
+        void write(ObjectDataOutput out) {}
+
+        @Override
+        void read(ObjectDataInput in) {}
+
+        @Override
+        public int getClassId() {
+            return ID;
+        }
+    }
+
+    static final class Whole extends Processor<PartitionLog, byte[]> implements ReadOnly {
+        static final int ID = 7;
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public byte[] process(Map.Entry<Integer, PartitionLog> entry) {
+            return Objects.requireNonNull(entry.getValue(), "the log is lost").toBytes();
         }
 
         @Override

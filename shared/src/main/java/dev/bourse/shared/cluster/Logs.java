@@ -8,10 +8,13 @@ import java.nio.file.Path;
 import java.util.function.Function;
 
 /**
- * The replay logs and checkpoints of the cluster, from which a new owner continues. Without a cluster, they are stored
- * in a folder, so that the next process continues. Without a folder, ticks and checkpoints are not stored.
+ * The replay logs and checkpoints of the cluster, from which a new owner continues. With a folder, they outlast all
+ * processes. Without a cluster and without a folder, ticks and checkpoints are not stored.
  */
 public final class Logs {
+    private static final String TICKS = "ticks";
+    private static final String SIGNALS = "signals";
+
     private static final int DISK_THREADS = 2;
 
     private final ReplayLog ticks;
@@ -25,25 +28,37 @@ public final class Logs {
     }
 
     static Logs of(Vertx vertx, HazelcastInstance hazelcast, LogOptions options) {
-        if (options.folder().isPresent()) {
+        if (options.folder().isPresent() && !options.keeps()) {
             return onDisk(vertx, options, options.folder().get());
         }
         IdempotentCalls calls = IdempotentCalls.of(vertx, hazelcast);
-        ReplayLog signals =
-                new HazelcastReplayLog(calls, hazelcast, "signals", options.signalsBytes(), Overflow.DROP_OLDEST);
-        return options.keeps()
-                ? new Logs(
-                        new HazelcastReplayLog(calls, hazelcast, "ticks", options.ticksBytes(), Overflow.REFUSE),
-                        signals,
-                        group -> new HazelcastCheckpointStore(vertx, calls, hazelcast, group))
-                : new Logs(new NoReplayLog(), signals, group -> new NoCheckpointStore());
+        HazelcastReplayLog signals =
+                new HazelcastReplayLog(calls, hazelcast, SIGNALS, options.signalsBytes(), Overflow.DROP_OLDEST);
+        if (!options.keeps()) {
+            return new Logs(new NoReplayLog(), signals, group -> new NoCheckpointStore());
+        }
+        HazelcastReplayLog ticks =
+                new HazelcastReplayLog(calls, hazelcast, TICKS, options.ticksBytes(), Overflow.REFUSE);
+        Function<String, CheckpointStore> checkpoints =
+                group -> new HazelcastCheckpointStore(vertx, calls, hazelcast, group);
+        if (options.folder().isEmpty()) {
+            return new Logs(ticks, signals, checkpoints);
+        }
+        WorkerExecutor disk = vertx.createSharedWorkerExecutor("log", DISK_THREADS);
+        Function<String, DiskCopies> copies =
+                map -> new DiskCopies(options.folder().get().resolve(map));
+        return new Logs(
+                new CopiedReplayLog(ticks, disk, copies.apply(HazelcastReplayLog.MAPS + TICKS)),
+                new CopiedReplayLog(signals, disk, copies.apply(HazelcastReplayLog.MAPS + SIGNALS)),
+                group -> new CopiedCheckpointStore(
+                        checkpoints.apply(group), disk, copies.apply(HazelcastCheckpointStore.MAPS + group)));
     }
 
     private static Logs onDisk(Vertx vertx, LogOptions options, Path folder) {
         WorkerExecutor disk = vertx.createSharedWorkerExecutor("log", DISK_THREADS);
         return new Logs(
-                new DiskReplayLog(disk, folder.resolve("ticks"), options.ticksBytes(), Overflow.REFUSE),
-                new DiskReplayLog(disk, folder.resolve("signals"), options.signalsBytes(), Overflow.DROP_OLDEST),
+                new DiskReplayLog(disk, folder.resolve(TICKS), options.ticksBytes(), Overflow.REFUSE),
+                new DiskReplayLog(disk, folder.resolve(SIGNALS), options.signalsBytes(), Overflow.DROP_OLDEST),
                 group -> new DiskCheckpointStore(disk, folder.resolve(group)));
     }
 

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,12 +48,19 @@ public final class Membership {
     private final HazelcastOwnership ownership;
     private final Quorum quorum;
     private final ClusterRegistry registry;
+    private final Supplier<Future<Void>> resume;
 
-    private Membership(Node node, HazelcastOwnership ownership, Quorum quorum, ClusterRegistry registry) {
+    private Membership(
+            Node node,
+            HazelcastOwnership ownership,
+            Quorum quorum,
+            ClusterRegistry registry,
+            Supplier<Future<Void>> resume) {
         this.node = node;
         this.ownership = ownership;
         this.quorum = quorum;
         this.registry = registry;
+        this.resume = resume;
     }
 
     /**
@@ -96,8 +104,8 @@ public final class Membership {
     }
 
     /**
-     * Completes when there is a quorum and all members have the same number of partitions. The first member sets that
-     * number.
+     * Completes when there is a quorum, the cluster has the data of the last one, and all members have the same number
+     * of partitions. The first member sets that number.
      */
     public Future<Void> agree() {
         int own = node.partitions().count();
@@ -106,6 +114,7 @@ public final class Membership {
                         node.vertx(),
                         SplitBrainProtectionException.class::isInstance,
                         () -> quorum.met()
+                                .compose(met -> resume.get())
                                 .compose(met -> ClusterRetry.call(
                                         node.vertx(),
                                         node.vertx().getOrCreateContext(),
@@ -225,7 +234,16 @@ public final class Membership {
                 .compose(started -> instruments.start())
                 .compose(started -> ownership.start())
                 .compose(started -> registry.start())
-                .map(started -> new Membership(node, ownership, quorum, registry));
+                .map(started -> new Membership(
+                        node, ownership, quorum, registry, () -> resume(node, options.logs(), instruments)));
+    }
+
+    private static Future<Void> resume(Node node, LogOptions logs, HazelcastInstruments instruments) {
+        if (!logs.keeps() || logs.folder().isEmpty()) {
+            return Future.succeededFuture();
+        }
+        ColdStart start = new ColdStart(node, logs.folder().get(), logs.folders());
+        return start.load().compose(loaded -> instruments.reload()).compose(known -> start.copyMaps());
     }
 
     /** Runs on a separate thread, because Vert.x's threads end here, and Hazelcast blocks while it moves its data. */

@@ -17,6 +17,9 @@ import java.util.zip.CRC32C;
  * incomplete end is found and removed. Methods block. Used by one thread at a time.
  */
 public final class RecordFile implements Closeable {
+    /** Ending of the file that {@link #replace} writes first. */
+    public static final String PART = ".part";
+
     private static final int HEADER = 2 * Integer.BYTES;
 
     private final Path path;
@@ -73,7 +76,15 @@ public final class RecordFile implements Closeable {
 
     /** Replaces all records in one step. After a failure, the file is as before. */
     public void replace(List<byte[]> records) throws IOException {
-        Path part = path.resolveSibling(path.getFileName() + ".part");
+        RecordFile next = create(path, records);
+        channel.close();
+        channel = next.channel;
+        bytes = next.bytes;
+    }
+
+    /** Creates a file with all its records in one step, in place of an existing one. */
+    public static RecordFile create(Path path, List<byte[]> records) throws IOException {
+        Path part = path.resolveSibling(path.getFileName() + PART);
         FileChannel next = PrivateFiles.open(
                 part, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
         try {
@@ -85,9 +96,7 @@ public final class RecordFile implements Closeable {
             next.close();
             throw failure;
         }
-        channel.close();
-        channel = next;
-        bytes = next.position();
+        return new RecordFile(path, next, next.position());
     }
 
     @Override

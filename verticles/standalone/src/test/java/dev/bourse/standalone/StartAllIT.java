@@ -95,6 +95,7 @@ class StartAllIT {
                 "--data=1",
                 "--state=1",
                 "--logs=" + folder,
+                "--log.folder=" + folder.resolve("cluster"),
                 "--redis.folder=" + folder.resolve("redis"),
                 "--management.port=" + port,
                 "--cluster.name=test-" + UUID.randomUUID(),

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,9 @@ public final class GeneratorFeed implements Feed {
 
     /** Step in which partitions advance, so that none is far ahead of the others while the history is generated. */
     private static final long STRIDE_MILLIS = 1_000;
+
+    /** After a longer stop of all processes, the ticks of that time are left out. */
+    private static final long MAX_CATCH_UP_MILLIS = TimeUnit.HOURS.toMillis(1);
 
     private final Map<Integer, GeneratorCursor> cursors = new TreeMap<>();
     private final Set<Integer> changed = new HashSet<>();
@@ -85,10 +89,11 @@ public final class GeneratorFeed implements Feed {
     @Override
     public Future<Void> acquire(int partition, Optional<FeedPosition> after) {
         FeedContext active = started();
-        long begin = after.map(position -> position.mark("time"))
-                .orElseGet(() -> active.node().clock().millis() - historyMillis);
+        long first = active.node().clock().millis() - historyMillis;
+        Optional<FeedPosition> recent = after.filter(position -> position.mark("time") >= first - MAX_CATCH_UP_MILLIS);
+        long begin = recent.map(position -> position.mark("time")).orElse(first);
         GeneratorCursor cursor = new GeneratorCursor(seed, periodMillis, begin);
-        after.ifPresent(position -> cursor.lastInstrument(Math.toIntExact(position.mark("instrument"))));
+        recent.ifPresent(position -> cursor.lastInstrument(Math.toIntExact(position.mark("instrument"))));
         cursor.instruments(instrumentsOf(partition, active.node().instruments().universe()));
         cursors.put(partition, cursor);
         return Future.succeededFuture();

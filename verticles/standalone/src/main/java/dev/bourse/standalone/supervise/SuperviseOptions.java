@@ -100,6 +100,7 @@ record SuperviseOptions(
                 forwarded.putIfAbsent("data." + feed + ".address", address);
             }
         });
+        forwarded.put("log.folder", settings.text("log.folder", "data/cluster"));
         // The cluster has no exchange.
         forwarded.putIfAbsent("history.exchange", "false");
         forwarded.put(

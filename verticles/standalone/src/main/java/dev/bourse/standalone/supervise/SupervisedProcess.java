@@ -2,8 +2,6 @@ package dev.bourse.standalone.supervise;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -96,11 +94,11 @@ final class SupervisedProcess {
         return failedChecks == limit;
     }
 
-    /** Requests the end of the process. The future completes after it has ended. */
-    Optional<CompletableFuture<Process>> requestEnd() {
+    /** Requests the end of the process. */
+    void requestEnd() {
         Process running = process;
         if (running == null) {
-            return Optional.empty();
+            return;
         }
         try {
             running.getOutputStream().write(END);
@@ -109,7 +107,6 @@ final class SupervisedProcess {
             // The process has closed its input or is ending. A signal has the same effect.
             running.destroy();
         }
-        return Optional.of(running.onExit());
     }
 
     void kill() {

@@ -19,8 +19,7 @@ import java.util.function.Function;
  */
 final class Supervisor {
     static final int STOPPED_AFTER_FAILURES = 2;
-    /** Maximum time for the processes of one group to end before the next group is stopped. */
-    private static final long GROUP_END_MILLIS = 2_500;
+
     /** Maximum time for all processes to end. */
     private static final long END_MILLIS = 12_000;
 
@@ -76,9 +75,9 @@ final class Supervisor {
         return finished;
     }
 
-    /** Stops all processes, group by group, and kills those that do not end in time. */
+    /** Stops all processes, and kills those that do not end in time. */
     CompletableFuture<Integer> end() {
-        loop.execute(() -> end(0));
+        loop.execute(this::endAll);
         return finished;
     }
 
@@ -180,30 +179,20 @@ final class Supervisor {
 
     private void stopAfterFailure() {
         code = STOPPED_AFTER_FAILURES;
-        end(0);
+        endAll();
     }
 
-    private void end(int group) {
-        if (group == 0) {
-            if (stopping) {
-                return;
-            }
-            stopping = true;
-            events.stopping(
-                    (int) children.stream().filter(SupervisedProcess::isRunning).count());
-            loop.schedule(this::killRemaining, END_MILLIS, TimeUnit.MILLISECONDS);
-        }
-        if (finishWhenAllEnded() || group == ClusterPlan.GROUPS.size()) {
+    /** All end at once. Otherwise the last ones would take over partitions whose data has left with the first ones. */
+    private void endAll() {
+        if (stopping) {
             return;
         }
-        String name = ClusterPlan.GROUPS.get(group);
-        List<CompletableFuture<Process>> ends = children.stream()
-                .filter(child -> child.member().group().equals(name))
-                .flatMap(child -> child.requestEnd().stream())
-                .toList();
-        CompletableFuture.allOf(ends.toArray(CompletableFuture[]::new))
-                .completeOnTimeout(null, GROUP_END_MILLIS, TimeUnit.MILLISECONDS)
-                .thenRun(() -> loop.execute(() -> end(group + 1)));
+        stopping = true;
+        events.stopping(
+                (int) children.stream().filter(SupervisedProcess::isRunning).count());
+        loop.schedule(this::killRemaining, END_MILLIS, TimeUnit.MILLISECONDS);
+        children.forEach(SupervisedProcess::requestEnd);
+        finishWhenAllEnded();
     }
 
     private void killRemaining() {
@@ -213,14 +202,13 @@ final class Supervisor {
         });
     }
 
-    private boolean finishWhenAllEnded() {
+    private void finishWhenAllEnded() {
         if (children.stream().anyMatch(SupervisedProcess::isRunning) || finished.isDone()) {
-            return finished.isDone();
+            return;
         }
         events.ended();
         finished.complete(code);
         loop.shutdown();
-        return true;
     }
 
     private static long now() {
