@@ -1,6 +1,5 @@
 package dev.bourse.chaos;
 
-import dev.bourse.data.format.TickFields;
 import dev.bourse.standalone.analyse.AnalyseCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -24,22 +23,13 @@ import picocli.CommandLine;
  */
 record ExpectedResult(Map<String, LongList> signals, Map<String, Map<String, List<String>>> bars) {
 
-    /** Runs {@code analyse} with the decimals that a running system uses for unknown symbols. */
+    /** Runs {@code analyse}. */
     static ExpectedResult of(Path file, Path folder) {
         StringWriter out = new StringWriter();
         int code = new CommandLine(new AnalyseCommand())
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(out))
-                .execute(
-                        file.toString(),
-                        "--out",
-                        folder.toString(),
-                        "--warm-up",
-                        "0",
-                        "--price-decimals",
-                        String.valueOf(TickFields.PRICE_DECIMALS),
-                        "--size-decimals",
-                        String.valueOf(TickFields.SIZE_DECIMALS));
+                .execute(file.toString(), "--out", folder.toString(), "--warm-up", "0");
         if (code != 0) {
             throw new IllegalStateException("analyse ended with code " + code + ": " + out);
         }

@@ -220,12 +220,16 @@ final class ArchitectureRules {
     }
 
     /**
-     * A group depends on {@code shared}, {@code launcher}, {@code database} and, for some groups, the client of the
-     * exchange. Only {@code standalone}, {@code bench} and {@code chaos} may depend on several groups.
+     * A group depends on {@code shared}, {@code launcher}, {@code database}, {@code tables} and, for some groups, the
+     * client of the exchange. Only {@code standalone}, {@code bench} and {@code chaos} may depend on several groups.
      */
     ArchRule groupDependsOnSharedOnly(String group) {
-        List<String> allowed = new ArrayList<>(
-                List.of(root + "." + group + "..", root + ".shared..", root + ".launcher..", root + ".database.."));
+        List<String> allowed = new ArrayList<>(List.of(
+                root + "." + group + "..",
+                root + ".shared..",
+                root + ".launcher..",
+                root + ".database..",
+                root + ".tables.."));
         if (CLIENTS.contains(group)) {
             allowed.addAll(exchange(EXCHANGE_CORE));
             allowed.addAll(exchange(EXCHANGE_CLIENT));

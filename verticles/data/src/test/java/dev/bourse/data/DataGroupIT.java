@@ -43,10 +43,10 @@ final class DataGroupIT {
     void everyRowOfAFileIsSentOnceAndInOrder(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("ticks.csv"), """
             timestamp,symbol,price,size
-            1000,ABC,1.5,10
-            1001,XYZ,2,20
-            1002,ABC,-1,20
-            1003,ABC,1.25,30
+            1200001000,ABC,1.5,10
+            1200001001,XYZ,2,20
+            1200001002,ABC,x1,20
+            1200001003,ABC,1.25,30
             """);
 
         TickCollector collector = run(Map.of("data.feed", file.toString(), "data.file.speed", "max"));
@@ -54,28 +54,28 @@ final class DataGroupIT {
         Eventually.equal(3, collector::count);
         assertThat(collector.of("ABC"))
                 .containsExactly(
-                        new Tick("ABC", 1, 1_000_000, 1_500_000, 100_000),
-                        new Tick("ABC", 2, 1_003_000, 1_250_000, 300_000));
-        assertThat(collector.of("XYZ")).containsExactly(new Tick("XYZ", 1, 1_001_000, 2_000_000, 200_000));
-        Eventually.equal(1_020_000L, () -> collector.watermark(63));
+                        new Tick("ABC", 1, 1_200_001_000_000L, 150, 10),
+                        new Tick("ABC", 2, 1_200_001_003_000L, 125, 30));
+        assertThat(collector.of("XYZ")).containsExactly(new Tick("XYZ", 1, 1_200_001_001_000L, 2, 20));
+        Eventually.equal(1_200_001_020_000L, () -> collector.watermark(63));
         var report = TestNode.await(test.node()
                 .vertx()
                 .eventBus()
                 .<JsonObject>request(DataVerticle.reportAddress(test.node()), "")
                 .map(Message::body));
         assertThat(report.getJsonObject("file").getJsonObject("rejected").getMap())
-                .isEqualTo(Map.of("price_range", 1L));
+                .isEqualTo(Map.of("price", 1L));
     }
 
     @Test
     void everyRejectedRecordIsWrittenToTheFileOfRejects(@TempDir Path folder) throws Exception {
-        StringBuilder lines = new StringBuilder("timestamp,symbol,price,size\n1000,ABC,1.5,10\n");
+        StringBuilder lines = new StringBuilder("timestamp,symbol,price,size\n1200001000,ABC,1.5,10\n");
         List<String> expected = new ArrayList<>();
         for (int record = 3; record <= 5_000; record++) {
-            lines.append("1001,ABC,-").append(record).append(",10\n");
-            expected.add("file," + record + ",price_range,\"1001,ABC,-" + record + ",10\"");
+            lines.append("1200001001,ABC,x").append(record).append(",10\n");
+            expected.add("file," + record + ",price,\"1200001001,ABC,x" + record + ",10\"");
         }
-        Path file = Files.writeString(folder.resolve("ticks.csv"), lines.append("1002,ABC,1.6,10\n"));
+        Path file = Files.writeString(folder.resolve("ticks.csv"), lines.append("1200001002,ABC,1.6,10\n"));
         Path rejects = folder.resolve("logs").resolve("rejects.csv");
 
         TickCollector collector = run(Map.of(

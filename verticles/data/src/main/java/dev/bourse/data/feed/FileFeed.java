@@ -1,53 +1,53 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.file.FileOptions;
+import dev.bourse.data.file.ReadListener;
+import dev.bourse.data.file.Recording;
 import dev.bourse.data.file.ReplayPace;
-import dev.bourse.data.format.FormatOptions;
-import dev.bourse.data.format.TickFormat;
 import dev.bourse.data.record.FeedReport;
+import dev.bourse.data.record.Rejection;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.config.StartFailure;
 import io.vertx.core.Future;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.DateTimeException;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Replays a recorded file at a configured speed. Each data process reads the whole file and uses the ticks of its own
- * partitions. Partitions that are acquired together share one replay. A later partition has its own, which starts after
- * its position. If a partition has no room, the feed waits.
+ * Replays a recorded file at a configured speed. Each data process reads and sorts the whole file before it acquires
+ * partitions, and uses the ticks of its own partitions. Partitions that are acquired together share one replay. A later
+ * partition has its own, which starts after its position. If a partition has no room, the feed waits.
  */
 public final class FileFeed implements Feed {
     static final String NAME = "file";
 
     /**
-     * Partitions are acquired one by one, and each replay reads the file again. So a replay starts when no partition
+     * Partitions are acquired one by one, and each replay reads the ticks again. So a replay starts when no partition
      * was added for this time, or after the maximum number of such periods.
      */
     private static final long GATHER_MILLIS = 100;
 
     private static final int MOST_GATHERINGS = 10;
+    private static final Logger LOG = LoggerFactory.getLogger(FileFeed.class);
 
     private final List<FileReplay> replays = new CopyOnWriteArrayList<>();
     private Path path = Path.of("");
     private double speed = 1;
-    private Optional<TickFormat> format = Optional.empty();
-    private Optional<LocalDate> date = Optional.empty();
-    private OptionalInt priceDecimals = OptionalInt.empty();
-    private OptionalInt sizeDecimals = OptionalInt.empty();
-    private int longestLine;
+    private @Nullable FileOptions options;
     private @Nullable FeedContext context;
     private @Nullable FileReplay gathering;
-    private volatile @Nullable FileReplay first;
+    private volatile @Nullable Recording recording;
 
     @Override
     public String name() {
@@ -58,15 +58,15 @@ public final class FileFeed implements Feed {
     public void configure(Settings settings) {
         Optional<String> own = settings.text("data.file.path");
         path = Feeds.file(settings).orElseGet(() -> Path.of(own.orElse("")));
-        if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
-            settings.fault("data.file.path", "'" + path + "' is not a readable file");
+        if (path.toString().isEmpty() || !Files.isReadable(path)) {
+            settings.fault("data.file.path", "'" + path + "' is not a readable file or folder");
         }
-        speed = parsed(settings, "data.file.speed", "1x", ReplayPace::parse).orElse(1.0);
-        format = parsed(settings, "data.file.format", "", FileFeed::format);
-        date = parsed(settings, "data.file.date", "", LocalDate::parse);
-        priceDecimals = decimals(settings, "data.file.price-decimals");
-        sizeDecimals = decimals(settings, "data.file.size-decimals");
-        longestLine = settings.integer("data.file.longest-line", FormatOptions.LONGEST_LINE, 80, 1 << 26);
+        try {
+            speed = ReplayPace.parse(settings.text("data.file.speed", "1x"));
+        } catch (IllegalArgumentException wrong) {
+            settings.fault("data.file.speed", String.valueOf(wrong.getMessage()));
+        }
+        options = FileOptions.from(settings);
     }
 
     @Override
@@ -77,10 +77,11 @@ public final class FileFeed implements Feed {
     @Override
     public Future<Void> start(FeedContext feedContext) {
         context = feedContext;
-        return Files.isReadable(path)
-                ? Future.succeededFuture()
-                : Future.failedFuture(
-                        new StartFailure(path + " cannot be read, set another file with --" + Feeds.SETTING));
+        // Not a worker of Vert.x, which may block for a minute only.
+        CompletableFuture<Void> read = CompletableFuture.runAsync(
+                () -> read(feedContext), Thread.ofPlatform().daemon().name("file-feed")::start);
+        return Future.fromCompletionStage(read, feedContext.context())
+                .recover(failed -> Future.failedFuture(failed.getCause()));
     }
 
     @Override
@@ -88,12 +89,8 @@ public final class FileFeed implements Feed {
         FeedContext active = started();
         FileReplay replay = gathering;
         if (replay == null) {
-            FileReplay created =
-                    new FileReplay(active, path, options(active), new ReplayPace(speed), replays.isEmpty());
+            FileReplay created = new FileReplay(active, Objects.requireNonNull(recording), new ReplayPace(speed));
             replays.add(created);
-            if (first == null) {
-                first = created;
-            }
             gathering = created;
             gather(active, created, 0, 1);
             replay = created;
@@ -107,7 +104,7 @@ public final class FileFeed implements Feed {
         FeedPosition position = position(partition);
         replays.forEach(replay -> replay.remove(partition));
         // A finished replay still has the positions of its partitions.
-        replays.removeIf(replay -> replay != gathering && replay != first && replay.partitions() == 0);
+        replays.removeIf(replay -> replay != gathering && replay.partitions() == 0);
         return Future.succeededFuture(position);
     }
 
@@ -125,11 +122,10 @@ public final class FileFeed implements Feed {
         List.copyOf(replays).forEach(FileReplay::resume);
     }
 
-    /** The counts of the first replay. Later replays read the same records again. */
     @Override
     public FeedReport report() {
-        FileReplay replay = first;
-        return replay == null ? new FeedReport(0, 0, 0, Map.of(), Map.of(), List.of()) : replay.report();
+        Recording read = recording;
+        return read == null ? new FeedReport(0, 0, 0, Map.of(), Map.of(), List.of()) : read.report();
     }
 
     @Override
@@ -144,7 +140,16 @@ public final class FileFeed implements Feed {
     public Future<Void> stop() {
         replays.forEach(FileReplay::close);
         replays.clear();
-        return Future.succeededFuture();
+        Recording read = recording;
+        return read == null
+                ? Future.succeededFuture()
+                : started()
+                        .context()
+                        .executeBlocking(() -> {
+                            read.close();
+                            return read;
+                        })
+                        .mapEmpty();
     }
 
     private void gather(FeedContext active, FileReplay replay, int before, int times) {
@@ -159,17 +164,36 @@ public final class FileFeed implements Feed {
         });
     }
 
-    private FileOptions options(FeedContext active) {
-        FormatOptions details = new FormatOptions(
-                active.instruments(),
-                date,
-                FormatOptions.NEW_YORK,
-                priceDecimals,
-                sizeDecimals,
-                longestLine,
-                FormatOptions.MOST_ORDERS);
-        FileOptions options = FileOptions.of(active.instruments());
-        return new FileOptions(format, details, options.blocksAhead(), options.rejections());
+    private void read(FeedContext active) {
+        ReadListener listener = new ReadListener() {
+            @Override
+            public void understood(String file, List<String> notes) {
+                notes.forEach(note -> LOG.info("{}: {}", file, asSettings(note)));
+            }
+
+            @Override
+            public void rejected(String file, Rejection rejection, String detail) {
+                active.rejections().rejected(rejection);
+            }
+        };
+        try {
+            recording = Recording.read(List.of(path), Objects.requireNonNull(options), active.instruments(), listener);
+        } catch (IOException | UncheckedIOException unreadable) {
+            throw new StartFailure(asSettings(String.valueOf(unreadable.getMessage())));
+        }
+        FeedReport report = report();
+        LOG.info(
+                "{}: {} records, {} ticks, other records {}, rejected {}",
+                path,
+                report.records(),
+                report.ticks(),
+                report.notTicks(),
+                report.rejected());
+    }
+
+    /** The reader names the options of {@code analyse}. */
+    private static String asSettings(String message) {
+        return message.replaceAll("(?<=[ (])--", "--" + FileOptions.PREFIX);
     }
 
     private FeedContext started() {
@@ -178,36 +202,5 @@ public final class FileFeed implements Feed {
             throw new IllegalStateException("the file feed is not started");
         }
         return active;
-    }
-
-    private static TickFormat format(String label) {
-        for (TickFormat known : TickFormat.values()) {
-            if (known.label().equals(label)) {
-                return known;
-            }
-        }
-        throw new IllegalArgumentException("'" + label + "' is not allowed; allowed are " + TickFormat.descriptions());
-    }
-
-    private static OptionalInt decimals(Settings settings, String key) {
-        int decimals = settings.integer(key, -1, -1, 9);
-        return decimals < 0 ? OptionalInt.empty() : OptionalInt.of(decimals);
-    }
-
-    private interface Parser<T> {
-        T parse(String text);
-    }
-
-    private static <T> Optional<T> parsed(Settings settings, String key, String fallback, Parser<T> parser) {
-        String text = settings.text(key, fallback);
-        if (text.isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(parser.parse(text));
-        } catch (IllegalArgumentException | DateTimeException wrong) {
-            settings.fault(key, String.valueOf(wrong.getMessage()));
-            return Optional.empty();
-        }
     }
 }

@@ -1,68 +1,48 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.feed.TickIntake.Result;
-import dev.bourse.data.file.FileOptions;
-import dev.bourse.data.file.FileTicks;
+import dev.bourse.data.file.Recording;
 import dev.bourse.data.file.ReplayPace;
-import dev.bourse.data.record.FeedReport;
 import dev.bourse.data.record.TickBlock;
 import dev.bourse.data.resume.FeedPosition;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Comparator;
+import io.vertx.core.Future;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A paced replay of a file for some partitions, in turns of the event loop. All methods except {@link #report} run on
- * the context of the data verticle.
+ * A paced replay of a recording for some partitions. A worker reads the next block while the current one is offered.
+ * All methods except {@link #failure} run on the context of the data verticle.
  */
 final class FileReplay {
-    /** Marks of a position: number of the last processed record, and number of its processed ticks. */
-    private static final String RECORD = "record";
+    /** Marks of a position: time of the last processed tick, and number of the processed ticks with this time. */
+    private static final String TIME = "time";
 
     private static final String PART = "part";
 
-    /** Marks of the place where reading can start, 0 for the beginning. See {@link TickBlock#startByte}. */
-    private static final String BYTE = "byte";
-
-    private static final String BEFORE = "before";
-
     private static final Logger LOG = LoggerFactory.getLogger(FileReplay.class);
-    private static final FeedReport NOTHING = new FeedReport(0, 0, 0, Map.of(), Map.of(), List.of());
-    private static final int TURN = 16_384;
     private static final long MINUTE = 60_000;
 
     private final FeedContext context;
-    private final Path path;
-    private final FileOptions options;
+    private final Recording recording;
     private final ReplayPace pace;
-    private final boolean reporting;
     private final Map<Integer, FeedPosition> after = new HashMap<>();
-    private volatile @Nullable FileTicks ticks;
     private @Nullable TickBlock block;
+    private Runnable afterBlock = () -> {};
     private int index;
-    private long record;
+    private long time;
     private long part;
-    private long startByte;
-    private long recordsBefore;
-    private long newest;
     private boolean waiting;
     private boolean begun;
     private boolean done;
     private volatile @Nullable String failure;
 
-    /** @param reporting whether this replay reports rejected records, since all replays reject the same ones */
-    FileReplay(FeedContext context, Path path, FileOptions options, ReplayPace pace, boolean reporting) {
+    FileReplay(FeedContext context, Recording recording, ReplayPace pace) {
         this.context = context;
-        this.path = path;
-        this.options = reporting ? options.with(context.rejections()) : options;
+        this.recording = recording;
         this.pace = pace;
-        this.reporting = reporting;
     }
 
     /** Adds a partition, whose ticks after this position are sent. Call before {@link #begin}. */
@@ -96,155 +76,121 @@ final class FileReplay {
     /** Position after the processed ticks of a partition. At first, that of the previous owner. */
     FeedPosition position(int partition) {
         FeedPosition processed = after.getOrDefault(partition, FeedPosition.START);
-        return record == 0 || isProcessed(processed, record, part)
-                ? processed
-                : new FeedPosition(Map.of(RECORD, record, PART, part, BYTE, startByte, BEFORE, recordsBefore));
+        return isProcessed(processed, time, part) ? processed : new FeedPosition(Map.of(TIME, time, PART, part));
     }
 
-    FeedReport report() {
-        FileTicks reading = ticks;
-        return reading == null ? NOTHING : reading.report();
-    }
-
-    /** Opens the file on a worker thread, then starts. */
+    /** Starts at the earliest position of the partitions. */
     void begin() {
         begun = true;
-        if (after.isEmpty()) {
-            done = true;
-            return;
-        }
-        FeedPosition lowest = after.values().stream()
-                .min(Comparator.comparingLong(position -> position.mark(RECORD)))
-                .orElse(FeedPosition.START);
-        FileOptions fromThere = options.from(lowest.mark(BYTE), lowest.mark(BEFORE));
-        context.node().vertx().<FileTicks>executeBlocking(() -> open(fromThere)).onComplete(opened -> {
-            if (opened.failed()) {
-                fail(opened.cause());
-            } else if (done) {
-                opened.result().close();
-            } else {
-                ticks = opened.result();
-                pump();
-            }
-        });
+        after.values().stream()
+                .mapToLong(position -> position.mark(TIME))
+                .min()
+                .ifPresent(earliest -> context.context()
+                        .executeBlocking(() -> recording.from(earliest), false)
+                        .onComplete(
+                                cursor -> play(cursor, fill(cursor, new TickBlock()), new TickBlock()), this::fail));
     }
 
+    /** Offers ticks until the block ends, none is due or there is no room. */
     void resume() {
-        if (!waiting) {
-            pump();
+        TickBlock current = block;
+        if (waiting || done || current == null) {
+            return;
+        }
+        try {
+            while (index < current.size() && offer(current)) {
+                index++;
+            }
+            finishTurn(current);
+        } catch (RuntimeException broken) {
+            fail(broken);
         }
     }
 
     void close() {
         done = true;
-        FileTicks reading = ticks;
-        if (reading != null) {
-            reading.close();
-        }
     }
 
-    private FileTicks open(FileOptions fromThere) throws IOException {
-        return FileTicks.open(path, fromThere, () -> context.context().runOnContext(ready -> resume()));
-    }
-
-    /**
-     * Offers ticks until there are none, none is due or there is no room. After {@code TURN} steps, other tasks of the
-     * event loop run first.
-     */
-    private void pump() {
-        FileTicks reading = ticks;
-        if (reading == null || done) {
-            return;
-        }
-        try {
-            for (int left = TURN; left > 0; left--) {
-                TickBlock current = block;
-                if (current == null) {
-                    current = reading.poll();
-                    block = current;
+    private void play(Recording.Cursor cursor, Future<TickBlock> reading, TickBlock spare) {
+        reading.onComplete(
+                filled -> {
+                    Future<TickBlock> next = fill(cursor, spare);
+                    afterBlock = () -> play(cursor, next, filled);
+                    block = filled;
                     index = 0;
-                    if (current != null) {
-                        startByte = current.startByte();
-                        recordsBefore = current.recordsBefore();
-                    }
-                }
-                if (current == null || !step(reading, current)) {
-                    finishTurn(reading);
-                    return;
-                }
-            }
-            finishTurn(reading);
-            context.context().runOnContext(next -> resume());
-        } catch (IOException | RuntimeException broken) {
-            fail(broken);
-        }
+                    resume();
+                },
+                this::fail);
+    }
+
+    private Future<TickBlock> fill(Recording.Cursor cursor, TickBlock empty) {
+        return context.context()
+                .executeBlocking(
+                        () -> {
+                            empty.clear();
+                            while (!empty.isFull() && cursor.next(empty)) {
+                                // The block has the tick.
+                            }
+                            return empty;
+                        },
+                        false);
     }
 
     /** Offers one tick. Returns false if it is not due or there is no room. */
-    private boolean step(FileTicks reading, TickBlock current) {
+    private boolean offer(TickBlock current) {
         int instrument = current.instrument(index);
-        long time = current.time(index);
-        long number = current.record(index);
-        long ofRecord = number == record ? part + 1 : 1;
+        long tickTime = current.time(index);
+        long tickPart = tickTime == time ? part + 1 : 1;
         FeedPosition processed = after.get(context.node().partitions().of(instrument));
-        if (processed != null && !isProcessed(processed, number, ofRecord)) {
-            long delay = pace.delayMillis(time, context.node().clock().millis());
+        if (processed != null && !isProcessed(processed, tickTime, tickPart)) {
+            long delay = pace.delayMillis(tickTime, context.node().clock().millis());
             if (delay > 0) {
                 waitFor(delay);
                 return false;
             }
             Result result = context.intake()
-                    .offer(instrument, 1, time, current.price(index), current.size(index), current.flags(index));
+                    .offer(instrument, 1, tickTime, current.price(index), current.size(index), current.flags(index));
             if (result == Result.FULL) {
                 return false;
             }
         }
-        newest = Math.max(newest, time);
-        record = number;
-        part = ofRecord;
-        if (++index == current.size()) {
-            block = null;
-            reading.recycle(current);
-        }
+        time = tickTime;
+        part = tickPart;
         return true;
     }
 
-    private static boolean isProcessed(FeedPosition processed, long number, long ofRecord) {
-        long last = processed.mark(RECORD);
-        return number < last || (number == last && ofRecord <= processed.mark(PART));
+    private static boolean isProcessed(FeedPosition processed, long tickTime, long tickPart) {
+        long last = processed.mark(TIME);
+        return tickTime < last || (tickTime == last && tickPart <= processed.mark(PART));
     }
 
     private void waitFor(long delay) {
         waiting = true;
         context.node().vertx().setTimer(delay, timer -> {
             waiting = false;
-            pump();
+            resume();
         });
     }
 
     /** Updates the watermark. At the end of the file it passes the last minute, so that all minutes are complete. */
-    private void finishTurn(FileTicks reading) {
-        boolean ended = reading.ended() && block == null;
-        long watermark = ended ? (newest / MINUTE + 1) * MINUTE : newest;
-        after.keySet().forEach(partition -> context.intake().watermark(partition, watermark));
+    private void finishTurn(TickBlock current) {
+        boolean ended = current.size() == 0;
         if (ended) {
             done = true;
-            if (reporting) {
-                FeedReport report = reading.report();
-                LOG.info(
-                        "{}: end of file, {} records, {} ticks, other records {}, rejected {}",
-                        path,
-                        report.records(),
-                        report.ticks(),
-                        report.notTicks(),
-                        report.rejected());
-            }
+            LOG.info("end of file for {} partitions", after.size());
+        } else if (index == current.size()) {
+            block = null;
+            context.context().runOnContext(next -> afterBlock.run());
         }
+        long watermark = ended ? (time / MINUTE + 1) * MINUTE : time;
+        after.keySet().forEach(partition -> context.intake().watermark(partition, watermark));
     }
 
     private void fail(Throwable cause) {
-        done = true;
-        failure = path + ": replay failed: " + cause.getMessage();
-        LOG.error("{}: replay failed: {}", path, cause.getMessage(), cause);
+        if (!done) {
+            done = true;
+            failure = "replay of the file failed: " + cause.getMessage();
+            LOG.error("replay of the file failed: {}", cause.getMessage(), cause);
+        }
     }
 }

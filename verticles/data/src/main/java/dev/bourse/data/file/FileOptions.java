@@ -1,49 +1,71 @@
 package dev.bourse.data.file;
 
-import dev.bourse.data.format.FormatOptions;
-import dev.bourse.data.format.TickFormat;
-import dev.bourse.data.record.InstrumentDirectory;
-import dev.bourse.data.record.RejectionListener;
+import dev.bourse.data.layout.ReadHints;
+import dev.bourse.data.layout.Role;
+import dev.bourse.shared.config.CalendarOptions;
+import dev.bourse.shared.config.Settings;
+import dev.bourse.shared.instrument.Decimals;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
 
 /**
- * Options for reading a file.
+ * Options for reading files.
  *
- * @param format format of the file, empty to detect it
- * @param details options of the format
- * @param blocksAhead number of blocks that are read ahead, 1 or more
- * @param startByte byte at which reading starts, see {@link dev.bourse.data.record.TickBlock#startByte}, 0 for the
- *     beginning
- * @param recordsBefore number of records before that byte
- * @param rejections receives each rejected record on the reading thread
+ * @param priceDecimals decimals of all prices, empty for those that each instrument needs
+ * @param sizeDecimals decimals of all sizes, in the same way
  */
-public record FileOptions(
-        Optional<TickFormat> format,
-        FormatOptions details,
-        int blocksAhead,
-        long startByte,
-        long recordsBefore,
-        RejectionListener rejections) {
-    private static final int BLOCKS_AHEAD = 8;
+public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalInt sizeDecimals) {
+    /** The beginning of the keys of the settings. */
+    public static final String PREFIX = "data.file.";
 
-    /** Options for the whole file. */
-    public FileOptions(
-            Optional<TickFormat> format, FormatOptions details, int blocksAhead, RejectionListener rejections) {
-        this(format, details, blocksAhead, 0, 0, rejections);
+    /** Reads the settings, and notes their faults there. */
+    public static FileOptions from(Settings settings) {
+        ReadHints hints = new ReadHints(
+                parsed(
+                                settings,
+                                "data.file.columns",
+                                Role::parseColumns,
+                                "a list such as time=ts,price=p with the roles " + List.of(Role.values()))
+                        .orElse(Map.of()),
+                settings.text("data.file.symbol"),
+                parsed(settings, "data.file.zone", ZoneId::of, "a zone such as America/New_York or +02:00"),
+                parsed(settings, "data.file.date", LocalDate::parse, "a date such as 2026-03-02"),
+                choice(settings, "data.file.time-unit", ReadHints.Unit.class),
+                choice(settings, "data.file.date-order", ReadHints.DateOrder.class),
+                choice(settings, "data.file.decimal-mark", ReadHints.DecimalMark.class),
+                CalendarOptions.from(settings).calendar());
+        return new FileOptions(
+                hints, decimals(settings, "data.file.price-decimals"), decimals(settings, "data.file.size-decimals"));
     }
 
-    /** The default options. */
-    public static FileOptions of(InstrumentDirectory instruments) {
-        return new FileOptions(Optional.empty(), FormatOptions.of(instruments), BLOCKS_AHEAD, RejectionListener.NONE);
+    private static OptionalInt decimals(Settings settings, String key) {
+        int decimals = settings.integer(key, -1, -1, Decimals.MAX_DECIMALS);
+        return decimals < 0 ? OptionalInt.empty() : OptionalInt.of(decimals);
     }
 
-    /** These options with another listener. */
-    public FileOptions with(RejectionListener listener) {
-        return new FileOptions(format, details, blocksAhead, startByte, recordsBefore, listener);
+    private static <E extends Enum<E>> Optional<E> choice(Settings settings, String key, Class<E> type) {
+        return parsed(
+                settings,
+                key,
+                text -> Enum.valueOf(type, text.toUpperCase(Locale.ROOT)),
+                "one of " + EnumSet.allOf(type).toString().toLowerCase(Locale.ROOT));
     }
 
-    /** These options for reading from a byte on, with the number of records before it. */
-    public FileOptions from(long atByte, long afterRecords) {
-        return new FileOptions(format, details, blocksAhead, atByte, afterRecords, rejections);
+    private static <T> Optional<T> parsed(Settings settings, String key, Function<String, T> parser, String allowed) {
+        Optional<String> text = settings.text(key);
+        try {
+            return text.map(parser);
+        } catch (IllegalArgumentException | DateTimeException wrong) {
+            settings.fault(key, "'" + text.orElse("") + "' is not allowed; allowed is " + allowed);
+            return Optional.empty();
+        }
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Reads recorded files. The path of a file comes in, and blocks of ticks in the order of the file go out. A separate
- * thread reads, unzips and parses.
+ * Reads recorded files of any format into a {@link dev.bourse.data.file.Recording}. Files, folders and archives flow
+ * in. Ticks flow out in the order of their time, and each row that is dropped is reported.
  */
 @NullMarked
 package dev.bourse.data.file;

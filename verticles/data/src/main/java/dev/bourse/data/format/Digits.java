@@ -90,7 +90,7 @@ public final class Digits {
     }
 
     /** Converts a number from {@code from} to {@code to} decimals. Returns a fault if that is not possible. */
-    static long rescale(long value, int from, int to) {
+    public static long rescale(long value, int from, int to) {
         if (value < 0 || from == to) {
             return value;
         }

@@ -8,7 +8,6 @@ import dev.bourse.shared.message.TickFlags;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,17 +21,19 @@ final class ItchMessages {
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
-    private static final int DECIMALS = 4;
     private static final long DAY_NANOS = 86_400_000_000_000L;
+
+    /** 8 million open orders take about 300 MB. */
+    private static final int MOST_ORDERS = 1 << 23;
 
     private final SymbolCache symbols;
     private final ItchOrders orders;
     private final long midnight;
 
-    ItchMessages(FormatOptions options, SymbolCache symbols, LocalDate day) {
+    ItchMessages(SymbolCache symbols, long midnight) {
         this.symbols = symbols;
-        this.orders = new ItchOrders(options.mostOrders());
-        this.midnight = options.midnight(day);
+        this.orders = new ItchOrders(MOST_ORDERS);
+        this.midnight = midnight;
     }
 
     /** Length of a message of this type, 0 if the type is unknown. */
@@ -162,22 +163,20 @@ final class ItchMessages {
     }
 
     private static RecordVerdict tick(Instrument instrument, long time, long price, long shares, TickSink sink) {
-        long scaledPrice = Digits.rescale(price, DECIMALS, instrument.priceDecimals());
-        if (scaledPrice <= 0 || scaledPrice > Instrument.MAX_PRICE) {
-            return Digits.ofPrice(scaledPrice);
+        if (price == 0) {
+            return RecordVerdict.PRICE_RANGE;
         }
-        long scaledSize = Digits.rescale(shares, 0, instrument.sizeDecimals());
-        if (shares <= 0 || scaledSize <= 0 || scaledSize > Instrument.MAX_SIZE) {
+        if (shares <= 0 || shares > Instrument.MAX_SIZE) {
             return RecordVerdict.SIZE_RANGE;
         }
-        sink.tick(instrument.id(), time, scaledPrice, scaledSize, TickFlags.TRADE);
+        sink.tick(instrument.id(), time, price, shares, TickFlags.TRADE);
         return RecordVerdict.ACCEPTED;
     }
 
     private @Nullable Instrument instrument(byte[] bytes, int stock) {
         int end = symbolEnd(bytes, stock);
         Instrument known = symbols.find(bytes, stock, end);
-        return known != null ? known : symbols.findOrAdd(bytes, stock, end, DECIMALS, 0);
+        return known != null ? known : symbols.findOrAdd(bytes, stock, end, TickFormat.PRICE_DECIMALS, 0);
     }
 
     /** Symbols have eight characters, padded with spaces on the right. */

@@ -2,7 +2,6 @@ package dev.bourse.data.format;
 
 import dev.bourse.data.record.RecordCounters;
 import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.data.record.RejectionListener;
 import dev.bourse.data.record.TickSink;
 
 /**
@@ -41,28 +40,6 @@ public final class LineRecords implements RecordFormat {
             start = lineEnd + 1;
         }
         return to;
-    }
-
-    @Override
-    public boolean canRestart() {
-        return !skipping;
-    }
-
-    /** The first line defines the columns. If it is not a header, its ticks are dropped here. */
-    @Override
-    public boolean begin(byte[] bytes, int to) {
-        int end = lineEnd(bytes, 0, to);
-        if (end == to) {
-            return false;
-        }
-        take(
-                bytes,
-                0,
-                end + 1,
-                false,
-                (instrument, time, price, size, flags) -> {},
-                new RecordCounters(RejectionListener.NONE));
-        return !skipping;
     }
 
     private int unfinished(byte[] bytes, int start, int to, RecordCounters counters) {

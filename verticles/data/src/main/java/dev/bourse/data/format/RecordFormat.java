@@ -14,23 +14,6 @@ public interface RecordFormat {
      */
     int take(byte[] bytes, int from, int to, boolean end, TickSink sink, RecordCounters counters);
 
-    /**
-     * Whether another reading could start at the first unprocessed byte, after {@link #begin}, and give the same
-     * results.
-     */
-    default boolean canRestart() {
-        return false;
-    }
-
-    /**
-     * Reads the beginning of the stream in {@code bytes[0, to)} for properties of the rest, such as column names.
-     *
-     * @return false if they are missing, or if reading cannot start in the middle of the stream
-     */
-    default boolean begin(byte[] bytes, int to) {
-        return false;
-    }
-
     /** Maximum number of bytes that the format needs at once. */
     int window();
 }

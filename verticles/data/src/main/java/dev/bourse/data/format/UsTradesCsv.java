@@ -4,19 +4,16 @@ import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.SymbolCache;
 import dev.bourse.data.record.TickSink;
 import dev.bourse.shared.instrument.Instrument;
-import java.time.LocalDate;
 
 /**
  * Lines of {@code ms_since_midnight_NY,symbol,price_x10000,size,exchange,sale_condition,suspicious}, with the trades of
- * one day. The condition is a hexadecimal mask, see {@link SaleConditions}. New instruments get 4 price decimals and no
- * size decimals.
+ * one day. The condition is a hexadecimal mask, see {@link SaleConditions}.
  */
 final class UsTradesCsv implements LineFormat {
     /** Start of the first line. */
     static final String HEADER = "ms_since_midnight";
 
     private static final int COLUMNS = 7;
-    private static final int PRICE_DECIMALS = 4;
     private static final long DAY = 86_400_000L;
 
     private final Columns columns = new Columns();
@@ -24,9 +21,9 @@ final class UsTradesCsv implements LineFormat {
     private final long midnight;
     private boolean begun;
 
-    UsTradesCsv(FormatOptions options, SymbolCache symbols, LocalDate day) {
+    UsTradesCsv(SymbolCache symbols, long midnight) {
         this.symbols = symbols;
-        this.midnight = options.midnight(day);
+        this.midnight = midnight;
     }
 
     @Override
@@ -80,25 +77,16 @@ final class UsTradesCsv implements LineFormat {
         int symbol = columns.from(1);
         int symbolEnd = columns.to(1);
         Instrument instrument = symbols.find(bytes, symbol, symbolEnd);
-        int decimals = instrument == null ? PRICE_DECIMALS : instrument.priceDecimals();
-        long scaledPrice = Digits.rescale(price, PRICE_DECIMALS, decimals);
-        if (scaledPrice < 0 || scaledPrice > Instrument.MAX_PRICE) {
-            return Digits.ofPrice(scaledPrice);
-        }
-        long scaledSize = instrument == null ? size : Digits.rescale(size, 0, instrument.sizeDecimals());
-        if (scaledSize < 0 || scaledSize > Instrument.MAX_SIZE) {
-            return Digits.ofSize(scaledSize);
+        if (price > Instrument.MAX_PRICE || size > Instrument.MAX_SIZE) {
+            return price > Instrument.MAX_PRICE ? RecordVerdict.PRICE_RANGE : RecordVerdict.SIZE_RANGE;
         }
         if (instrument == null) {
-            instrument = symbols.findOrAdd(bytes, symbol, symbolEnd, PRICE_DECIMALS, 0);
-            if (instrument == null) {
-                return SymbolCache.refusal(bytes, symbol, symbolEnd);
-            }
-            if (instrument.priceDecimals() != PRICE_DECIMALS || instrument.sizeDecimals() != 0) {
-                return trade(bytes, time, price, size, flags, sink);
-            }
+            instrument = symbols.findOrAdd(bytes, symbol, symbolEnd, TickFormat.PRICE_DECIMALS, 0);
         }
-        sink.tick(instrument.id(), time, scaledPrice, scaledSize, flags);
+        if (instrument == null) {
+            return SymbolCache.refusal(bytes, symbol, symbolEnd);
+        }
+        sink.tick(instrument.id(), time, price, size, flags);
         return RecordVerdict.ACCEPTED;
     }
 }

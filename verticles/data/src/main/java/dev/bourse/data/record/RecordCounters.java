@@ -23,13 +23,7 @@ public final class RecordCounters {
 
     /** Counts from zero. */
     public RecordCounters(RejectionListener listener) {
-        this(listener, 0);
-    }
-
-    /** Counts from zero, and numbers the next record {@code recordsBefore + 1}. */
-    public RecordCounters(RejectionListener listener, long recordsBefore) {
         this.listener = listener;
-        this.records = recordsBefore;
     }
 
     /** Counts a record that begins with {@code bytes[from, to)}. */
@@ -39,6 +33,17 @@ public final class RecordCounters {
         if (verdict.rejected()) {
             reject(Rejection.of(records, verdict, bytes, from, to));
         }
+    }
+
+    /** Counts a rejected record that has its number already. */
+    public void count(Rejection rejection) {
+        adjust(rejection.verdict(), 1);
+        reject(rejection);
+    }
+
+    /** Adds to the count of a verdict, or subtracts from it. */
+    public void adjust(RecordVerdict verdict, long number) {
+        add(verdict.ordinal(), number);
     }
 
     /** Adds ticks that were read from the records. */

@@ -22,7 +22,7 @@ public enum RecordVerdict {
     NOT_PRINTABLE(Kind.NOT_A_TICK, "not_printable"),
     /** A cross without a trade. */
     EMPTY_CROSS(Kind.NOT_A_TICK, "empty_cross"),
-    /** The venue cancelled an earlier trade. The message is only counted, and the tick stays. */
+    /** A trade that the venue has cancelled, or the message that says so. */
     BROKEN_TRADE(Kind.NOT_A_TICK, "broken_trade"),
     /** A record with a sequence that was already received. */
     REPEATED(Kind.NOT_A_TICK, "repeated"),
@@ -55,8 +55,14 @@ public enum RecordVerdict {
     SIZE_SCALE(Kind.REJECTED, "size_scale"),
     /** The size is negative or above the maximum, or zero although the format always has a size. */
     SIZE_RANGE(Kind.REJECTED, "size_range"),
-    /** An earlier line of the same universe file has the same symbol. */
+    /** An earlier row of a file has the same key: the symbol in a universe, the symbol, time and id in ticks. */
     DUPLICATE(Kind.REJECTED, "duplicate"),
+    /** A time or number has two readings, and nothing in its file decides. */
+    AMBIGUOUS(Kind.REJECTED, "ambiguous"),
+    /** A cancel names no known trade. */
+    UNKNOWN_TRADE(Kind.REJECTED, "unknown_trade"),
+    /** The analysis of a file could not apply the tick. */
+    NOT_APPLIED(Kind.REJECTED, "not_applied"),
     /** The vendor marks the trade as suspicious. */
     SUSPICIOUS(Kind.REJECTED, "suspicious"),
     /** A message about an order that was never added or is already removed. */

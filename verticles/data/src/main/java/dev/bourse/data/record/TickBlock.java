@@ -4,7 +4,7 @@ package dev.bourse.data.record;
  * Up to {@link #CAPACITY} ticks in columns, passed from the thread that reads to the one that processes them. Used by
  * one thread at a time. See {@link TickSink} for the units.
  */
-public final class TickBlock {
+public final class TickBlock implements TickSink {
     /** Maximum number of ticks in a block. */
     public static final int CAPACITY = 4096;
 
@@ -13,10 +13,7 @@ public final class TickBlock {
     private final long[] prices = new long[CAPACITY];
     private final long[] sizes = new long[CAPACITY];
     private final int[] flags = new int[CAPACITY];
-    private final long[] records = new long[CAPACITY];
     private int size;
-    private long startByte;
-    private long recordsBefore;
 
     public int size() {
         return size;
@@ -46,38 +43,14 @@ public final class TickBlock {
         return flags[index];
     }
 
-    /** Number of the record with the tick, from 1. */
-    public long record(int index) {
-        return records[index];
-    }
-
-    /**
-     * Byte of the source from which a new reading gets all records of this block, after {@link #recordsBefore} others.
-     * Both are 0 if reading has to start at the beginning.
-     */
-    public long startByte() {
-        return startByte;
-    }
-
-    /** See {@link #startByte}. */
-    public long recordsBefore() {
-        return recordsBefore;
-    }
-
-    /** Sets {@link #startByte} and {@link #recordsBefore}. */
-    public void startsAt(long atByte, long afterRecords) {
-        startByte = atByte;
-        recordsBefore = afterRecords;
-    }
-
     /** Appends a tick. The block must not be full. */
-    public void add(int instrument, long time, long price, long tickSize, int tickFlags, long record) {
+    @Override
+    public void tick(int instrument, long time, long price, long tickSize, int tickFlags) {
         instruments[size] = instrument;
         times[size] = time;
         prices[size] = price;
         sizes[size] = tickSize;
         flags[size] = tickFlags;
-        records[size] = record;
         size++;
     }
 

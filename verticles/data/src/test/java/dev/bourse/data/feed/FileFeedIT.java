@@ -41,7 +41,7 @@ class FileFeedIT {
 
             await(run.onContext(() -> run.feed().release(partitions.get(1))));
 
-            assertThat(end.mark("record")).isPositive();
+            assertThat(end.mark("time")).isPositive();
             assertThat(position(run, partitions.get(2))).isEqualTo(end);
             run.stop();
         }

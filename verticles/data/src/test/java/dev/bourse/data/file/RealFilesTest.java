@@ -2,15 +2,16 @@ package dev.bourse.data.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.data.format.TickFormat;
 import dev.bourse.data.record.FeedReport;
 import dev.bourse.data.record.LocalInstruments;
 import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.data.record.Rejection;
+import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.Universe;
+import dev.bourse.shared.message.TickFlags;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -31,12 +32,14 @@ final class RealFilesTest {
     private long firstTime = Long.MAX_VALUE;
     private long lastTime;
 
-    private FeedReport read(Path path, TickFormat expected) throws Exception {
-        try (FileTicks ticks = FileTicks.open(path, FileOptions.of(instruments))) {
-            assertThat(ticks.format()).isEqualTo(expected);
+    private FeedReport read(Path path) throws Exception {
+        try (Recording ticks =
+                Recording.read(List.of(path), FileOptions.from(Settings.of(Map.of())), instruments, new Reading())) {
             ticks.forEach((instrument, time, price, size, flags) -> {
                 String symbol = instruments.byId(instrument).orElseThrow().symbol();
-                sums.merge(symbol, Sum.ZERO.plus(price, size), (sum, one) -> sum.plus(price, size));
+                if (TickFlags.isTrade(flags)) {
+                    sums.merge(symbol, Sum.ZERO.plus(price, size), (sum, one) -> sum.plus(price, size));
+                }
                 firstTime = Math.min(firstTime, time);
                 lastTime = Math.max(lastTime, time);
             });
@@ -46,8 +49,7 @@ final class RealFilesTest {
 
     @Test
     void allUsTradesBecomeTicks() throws Exception {
-        FeedReport report =
-                read(SharedData.file("trades/us_trades_20131007_AIG_BAC_IBM_SPY.csv.gz"), TickFormat.US_TRADES);
+        FeedReport report = read(SharedData.file("trades/us_trades_20131007_AIG_BAC_IBM_SPY.csv.gz"));
 
         assertThat(report.records()).isEqualTo(388_418);
         assertThat(report.accepted()).isEqualTo(388_417);
@@ -64,38 +66,32 @@ final class RealFilesTest {
     }
 
     @Test
-    void cryptoTradesBecomeTicksAndOtherMessagesAreRecognised() throws Exception {
-        FeedReport report = read(SharedData.file("crypto/btcusdt_spot_20240808.gz"), TickFormat.CRYPTO);
+    void cryptoTradesAndQuotesBecomeTicksAndOtherMessagesAreRecognised() throws Exception {
+        FeedReport report = read(SharedData.file("crypto/btcusdt_spot_20240808.gz"));
 
         assertThat(report.records()).isEqualTo(41_249);
-        assertThat(report.accepted()).isEqualTo(9_757);
-        assertThat(report.notTicks()).isEqualTo(Map.of(RecordVerdict.BOOK, 3_452L, RecordVerdict.QUOTE, 28_040L));
+        assertThat(report.accepted()).isEqualTo(9_757 + 28_040);
+        assertThat(report.notTicks()).isEqualTo(Map.of(RecordVerdict.BOOK, 3_452L));
         assertThat(report.rejected()).isEmpty();
-        assertThat(sums).isEqualTo(Map.of("BTCUSDT", new Sum(9_757, 21_203_315_000L, 60_218_026_539L)));
+        assertThat(sums).isEqualTo(Map.of("BTCUSDT", new Sum(9_757, 21_203_315_000L, 60_218_026_539_000_000L)));
         assertThat(instruments.universe().bySymbol("BTCUSDT").map(Instrument::priceDecimals))
-                .contains(2);
+                .contains(8);
     }
 
     @Test
     void dailyPricesBecomeTwoTicksPerRow() throws Exception {
-        FeedReport report = read(SharedData.file("daily/us_56_daily_2003_2008.csv"), TickFormat.DAILY);
+        FeedReport report = read(SharedData.file("daily/us_56_daily_2003_2008.csv"));
 
-        assertThat(report.records()).isEqualTo(70_449);
-        assertThat(report.accepted()).isEqualTo(70_442);
-        assertThat(report.ticks()).isEqualTo(140_884);
-        assertThat(report.notTicks()).isEqualTo(Map.of(RecordVerdict.HEADER, 1L));
-        assertThat(report.rejected()).isEqualTo(Map.of(RecordVerdict.PRICE_SCALE, 6L));
-        assertThat(report.newestRejections().stream().map(Rejection::number))
-                .containsExactly(16_223L, 69_705L, 70_214L, 70_251L, 70_278L, 70_414L);
-        assertThat(report.newestRejections().getFirst().excerpt()).isEqualTo("CVC,2007-06-22,35.931999999999995,35.9");
+        assertThat(report.records()).isEqualTo(70_448);
+        assertThat(report.ticks()).isEqualTo(140_896);
+        assertThat(report.rejected()).isEmpty();
         assertThat(sums).hasSize(56);
-        assertThat(sums.values().stream().mapToLong(Sum::price).sum()).isEqualTo(70_523_915_328L);
-        assertThat(Instant.ofEpochMilli(firstTime)).isEqualTo(Instant.parse("2003-01-02T14:30:00Z"));
+        assertThat(Instant.ofEpochMilli(firstTime)).isEqualTo(Instant.parse("2003-01-02T00:00:00Z"));
     }
 
     @Test
     void itchTradesBecomeTicks() throws Exception {
-        FeedReport report = read(SharedData.file("itch/ex20101224.TEST_ITCH_50"), TickFormat.ITCH);
+        FeedReport report = read(SharedData.file("itch/ex20101224.TEST_ITCH_50"));
 
         assertThat(report.records()).isEqualTo(12_012);
         assertThat(report.accepted()).isEqualTo(5_180);

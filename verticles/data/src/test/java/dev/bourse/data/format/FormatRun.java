@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Parses bytes in one format and stores the ticks as text. */
 final class FormatRun {
@@ -38,8 +37,8 @@ final class FormatRun {
     }
 
     private static FormatRun of(TickFormat format, LocalInstruments instruments) {
-        FormatOptions options = FormatOptions.of(instruments).orDate(Optional.of(LocalDate.of(2013, 10, 7)));
-        return new FormatRun(format.reader(options, new SymbolCache(instruments)));
+        return new FormatRun(
+                format.reader(new SymbolCache(instruments), LocalDate.of(2013, 10, 7), TickFormat.NEW_YORK));
     }
 
     FormatRun read(String text) {

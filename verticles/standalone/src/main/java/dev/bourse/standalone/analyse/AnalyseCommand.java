@@ -3,28 +3,25 @@ package dev.bourse.standalone.analyse;
 import dev.bourse.classification.ClassificationOptions;
 import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.payload.EngineLoader;
-import dev.bourse.data.file.FileDecimals;
-import dev.bourse.data.file.FileOptions;
-import dev.bourse.data.file.FileTicks;
+import dev.bourse.data.file.Recording;
 import dev.bourse.data.record.FeedReport;
-import dev.bourse.data.record.LocalInstruments;
-import dev.bourse.data.record.TickBlock;
+import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.data.record.TickSink;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.instrument.Universe;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.state.StateOptions;
 import dev.bourse.state.instrument.StateRules;
+import dev.bourse.tables.TableFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -32,31 +29,30 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code bourse analyse FILE --out DIR}: writes the states, bars and signals of a recorded file as CSV. */
+/** {@code bourse analyse FILE... --out DIR}: writes the states, bars and signals of recorded files. */
 @Command(
         name = "analyse",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Runs state and classification over a recorded file and writes bars.csv, states.csv, signals.csv"
+        description = "Runs state and classification over recorded files and writes bars, states, signals"
                 + " and rejects.csv.")
 public final class AnalyseCommand implements Callable<Integer> {
 
-    /** Minimum size of a file in bytes for a warm-up. For smaller files it takes longer than it saves. */
-    private static final long WORTH_WARMING = 1_000_000;
+    private static final String NOT_APPLIED = "a cancel finds no trade, or a value leaves the range of 64 bits";
 
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(
-            paramLabel = "FILE",
-            description = "US trades, crypto messages, ITCH 5.0, daily or generic CSV, also as .gz")
-    private Path file = Path.of("");
+    @Mixin
+    private final InputFiles input = new InputFiles();
 
-    @Option(names = "--out", paramLabel = "DIR", required = true, description = "folder of the output files")
-    private Path directory = Path.of("");
+    @Option(names = "--out", paramLabel = "DIR", description = "folder of the output files (result)")
+    private Path directory = Path.of("result");
+
+    @Option(names = "--format", description = "format of the output files: csv, parquet or arrow (csv)")
+    private TableFormat format = TableFormat.CSV;
 
     @Option(names = "--partitions", description = "number of partitions, which does not change the output (64)")
     private int partitions = 64;
@@ -69,17 +65,10 @@ public final class AnalyseCommand implements Callable<Integer> {
             description = "trading calendar for days, weeks and months: continuous, us-equities or a file (continuous)")
     private @Nullable String calendar;
 
-    @Option(names = "--date", description = "date of a file whose rows have only a time of day")
-    private @Nullable LocalDate date;
-
-    @Mixin
-    private final DecimalsOptions decimals = new DecimalsOptions();
-
     @Option(
             names = "--warm-up",
             paramLabel = "ROWS",
-            description =
-                    "rows of a file above 1 MB to run first without output, so that the code is compiled (100000)")
+            description = "ticks of a larger file to run first without output, so that the code is compiled (100000)")
     private int warmUpRows = 100_000;
 
     @Option(
@@ -88,16 +77,18 @@ public final class AnalyseCommand implements Callable<Integer> {
             description = "any other setting of the state and classification groups, for example state.lookbacks=20,50")
     private Map<String, String> settings = Map.of();
 
-    /** Runs the command. The exit code is 0, 1 for an invalid file or setting, or 2 for an invalid command line. */
+    /**
+     * Runs the command. The exit code is 0, 1 for an invalid file or setting, 2 for an invalid command line, or 3 if
+     * rows were dropped.
+     */
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new AnalyseCommand()).execute(arguments));
     }
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() {
         try {
-            run();
-            return 0;
+            return run();
         } catch (IOException | UncheckedIOException | IllegalArgumentException invalid) {
             CommandLine line = commandLine();
             line.getErr().println("bourse: " + invalid.getMessage());
@@ -106,7 +97,7 @@ public final class AnalyseCommand implements Callable<Integer> {
         }
     }
 
-    private void run() throws IOException, InterruptedException {
+    private int run() throws IOException {
         Settings allSettings = Settings.of(asSettings());
         StateRules rules = StateOptions.from(allSettings).rules();
         ClassificationOptions classification = ClassificationOptions.from(allSettings);
@@ -117,76 +108,70 @@ public final class AnalyseCommand implements Callable<Integer> {
                 EngineLoader.fromClassPath().load(classification.engines(), classification.payloads()).stream()
                         .map(EngineLoader.Loaded::engine)
                         .toList();
-        Universe universe = FileDecimals.of(file, options(new LocalInstruments(Universe.EMPTY, true)));
-        Files.createDirectories(directory);
-        double warmUpSeconds = warmUp(rules, loaded, universe);
+        input.checkOutput(directory);
         long began = System.nanoTime();
-        LocalInstruments instruments = new LocalInstruments(universe, true);
-        try (Analysis analysis = analysis(directory, rules, loaded, instruments);
-                RejectsCsv rejects = new RejectsCsv(directory);
-                FileTicks ticks = FileTicks.open(file, options(instruments).with(rejects))) {
-            for (TickBlock block = ticks.next(); block != null; block = ticks.next()) {
-                take(analysis, block);
-                ticks.recycle(block);
+        try (InputReport report = new InputReport(directory, commandLine().getOut());
+                Recording recording = input.read(asSettings(), report)) {
+            double readSeconds = secondsSince(began);
+            double warmUpSeconds = warmUp(rules, loaded, recording);
+            Analysis.Result result;
+            try (Analysis analysis = analysis(directory, format, rules, loaded, recording.universe())) {
+                Recording.Cursor ticks = recording.from(0);
+                result = apply(
+                        ticks, Long.MAX_VALUE, analysis, () -> ticks.drop(RecordVerdict.NOT_APPLIED, NOT_APPLIED));
             }
-            Analysis.Result result = analysis.finish();
-            print(ticks.report(), result, rejects.rows(), (System.nanoTime() - began) / 1e9, warmUpSeconds);
+            double seconds = secondsSince(began) - warmUpSeconds;
+            int code = report.conclude(recording.report());
+            print(recording.report(), result, seconds, readSeconds, warmUpSeconds);
+            return code;
         }
     }
 
-    /**
-     * Processes the file's first rows without output, so that the code is compiled before the real run. Returns the
-     * time it took, in seconds.
-     */
-    private double warmUp(StateRules rules, List<Engine> engines, Universe universe)
-            throws IOException, InterruptedException {
+    /** Processes the first ticks without output, so that the code is compiled. Returns the seconds that it took. */
+    private double warmUp(StateRules rules, List<Engine> loaded, Recording recording) throws IOException {
         long began = System.nanoTime();
-        if (warmUpRows <= 0 || !Files.isRegularFile(file) || Files.size(file) <= WORTH_WARMING) {
+        if (warmUpRows <= 0 || recording.report().ticks() <= warmUpRows) {
             return 0;
         }
         Path temporary = Files.createTempDirectory("bourse-analyse");
-        LocalInstruments instruments = new LocalInstruments(universe, true);
-        try (Analysis analysis = analysis(temporary, rules, engines, instruments);
-                FileTicks ticks = FileTicks.open(file, options(instruments))) {
-            int rows = 0;
-            for (TickBlock block = ticks.next(); block != null && rows < warmUpRows; block = ticks.next()) {
-                take(analysis, block);
-                rows += block.size();
-                ticks.recycle(block);
-            }
-            analysis.finish();
+        try (Analysis analysis = analysis(temporary, TableFormat.CSV, rules, loaded, recording.universe())) {
+            apply(recording.from(0), warmUpRows, analysis, () -> {});
         } finally {
             for (String name : List.of("bars.csv", "states.csv", "signals.csv")) {
                 Files.deleteIfExists(temporary.resolve(name));
             }
             Files.delete(temporary);
         }
-        return (System.nanoTime() - began) / 1e9;
+        return secondsSince(began);
     }
 
-    private Analysis analysis(Path into, StateRules rules, List<Engine> loaded, LocalInstruments instruments)
+    private Analysis analysis(Path into, TableFormat as, StateRules rules, List<Engine> loaded, Universe universe)
             throws IOException {
         return new Analysis(
                 into,
+                as,
                 new Partitions(partitions),
                 rules,
                 loaded,
-                id -> instruments.byId(id).orElseThrow());
+                id -> universe.byId(id).orElseThrow());
     }
 
-    private FileOptions options(LocalInstruments instruments) {
-        FileOptions standard = FileOptions.of(instruments);
-        return new FileOptions(
-                standard.format(),
-                decimals.of(standard.details()).orDate(Optional.ofNullable(date)),
-                standard.blocksAhead(),
-                standard.rejections());
-    }
-
-    private static void take(Analysis analysis, TickBlock block) {
-        for (int i = 0; i < block.size(); i++) {
-            analysis.tick(block.instrument(i), block.time(i), block.price(i), block.size(i), block.flags(i));
+    private static Analysis.Result apply(Recording.Cursor ticks, long most, Analysis analysis, Runnable refused)
+            throws IOException {
+        TickSink sink = (instrument, time, price, size, flags) -> {
+            if (!analysis.tick(instrument, time, price, size, flags)) {
+                refused.run();
+            }
+        };
+        long left = most;
+        while (left > 0 && ticks.next(sink)) {
+            left--;
         }
+        return analysis.finish();
+    }
+
+    private static double secondsSince(long nanos) {
+        return (System.nanoTime() - nanos) / 1e9;
     }
 
     private Map<String, String> asSettings() {
@@ -200,31 +185,25 @@ public final class AnalyseCommand implements Callable<Integer> {
         return all;
     }
 
-    private void print(FeedReport report, Analysis.Result result, long rejects, double seconds, double warmUpSeconds) {
+    private void print(
+            FeedReport report, Analysis.Result result, double seconds, double readSeconds, double warmUpSeconds) {
         double sinceStart = ManagementFactory.getRuntimeMXBean().getUptime() / 1e3;
         var out = commandLine().getOut();
-        out.printf(
-                Locale.ROOT,
-                "rows      %,d read, %,d accepted, %,d of other kinds, %,d rejected%n",
-                report.records(),
-                report.accepted(),
-                report.notTicks().values().stream().mapToLong(Long::longValue).sum(),
-                report.rejections());
-        report.rejected().forEach((verdict, count) -> out.printf(Locale.ROOT, "          %s: %,d%n", verdict, count));
-        out.printf(Locale.ROOT, "ticks     %,d, of them %,d too late or invalid%n", report.ticks(), result.dropped());
+
         out.printf(
                 Locale.ROOT,
                 "written   %,d bars, %,d states, %,d signals, %,d rejects in %s%n",
                 result.bars(),
                 result.states(),
                 result.signals(),
-                rejects,
+                report.rejections(),
                 directory);
         out.printf(
                 Locale.ROOT,
-                "time      %.3f s from opening the file to the last row: %,.0f rows/s; start-up %.3f s, of that"
-                        + " warm-up %.3f s%n",
+                "time      %.3f s from opening the files to the last row, %.3f s of it reading: %,.0f rows/s;"
+                        + " start-up %.3f s, of that warm-up %.3f s%n",
                 seconds,
+                readSeconds,
                 report.accepted() / seconds,
                 sinceStart - seconds,
                 warmUpSeconds);

@@ -7,7 +7,9 @@ import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.StateRules;
+import dev.bourse.state.instrument.TickOutcome;
 import dev.bourse.state.partition.StatePartition;
+import dev.bourse.tables.TableFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,7 +19,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * Applies ticks in the order of their file to the state and classification engines, and writes the results. The state
+ * Applies ticks in the order of their time to the state and classification engines, and writes the results. The state
  * of an instrument is written at the first tick of each later minute, and at the end. Not thread-safe.
  */
 final class Analysis implements AutoCloseable {
@@ -30,19 +32,19 @@ final class Analysis implements AutoCloseable {
     private final ClassificationPartition[] classes;
     private final StateView view = new StateView();
     private final long[] record;
-    private final BarsCsv barsCsv;
-    private final StatesCsv statesCsv;
-    private final SignalsCsv signalsCsv;
+    private final BarsTable barsTable;
+    private final StatesTable statesTable;
+    private final SignalsTable signalsTable;
     private long[] sequences = new long[64];
     private long[] minuteEnds = new long[64];
-    private long dropped;
 
-    /** Number of rows written, and of ticks that were dropped. */
-    record Result(long bars, long states, long signals, long dropped) {}
+    /** Number of rows written. */
+    record Result(long bars, long states, long signals) {}
 
     /** @param instruments returns the instrument of an id */
     Analysis(
             Path directory,
+            TableFormat format,
             Partitions partitions,
             StateRules rules,
             List<Engine> engines,
@@ -57,12 +59,13 @@ final class Analysis implements AutoCloseable {
             classes[partition] = new ClassificationPartition(partitions, engines, rules.layout());
         }
         this.record = new long[rules.layout().stride()];
-        this.barsCsv = new BarsCsv(directory);
-        this.statesCsv = new StatesCsv(directory, rules.layout());
-        this.signalsCsv = new SignalsCsv(directory, engines);
+        this.barsTable = new BarsTable(directory, format);
+        this.statesTable = new StatesTable(directory, format, rules.layout());
+        this.signalsTable = new SignalsTable(directory, format, engines);
     }
 
-    void tick(int instrument, long time, long price, long size, int flags) {
+    /** Returns false if the state has refused the tick. */
+    boolean tick(int instrument, long time, long price, long size, int flags) {
         int partition = partitions.of(instrument);
         if (instrument >= sequences.length || sequences[instrument] == 0) {
             addInstrument(instrument, partition);
@@ -73,10 +76,10 @@ final class Analysis implements AutoCloseable {
         }
         long sequence = ++sequences[instrument];
         if (states[partition].apply(EPOCH, instrument, sequence, time, price, size, flags, record)) {
-            classes[partition].classify(instrument, view.show(record, 0), signalsCsv);
-        } else {
-            dropped++;
+            classes[partition].classify(instrument, view.show(record, 0), signalsTable);
         }
+        TickOutcome outcome = states[partition].lastOutcome();
+        return outcome.isApplied() || outcome == TickOutcome.HELD;
     }
 
     /** Writes the last states and the remaining bars, sorted by symbol. */
@@ -87,8 +90,8 @@ final class Analysis implements AutoCloseable {
         }
         all.sort(Comparator.comparing(state -> state.instrument().symbol()));
         all.forEach(this::writeState);
-        all.forEach(state -> state.bars().forEach(barsCsv));
-        return new Result(barsCsv.rows(), statesCsv.rows(), signalsCsv.rows(), dropped);
+        all.forEach(state -> state.bars().forEach(barsTable));
+        return new Result(barsTable.rows(), statesTable.rows(), signalsTable.rows());
     }
 
     private void addInstrument(int id, int partition) {
@@ -100,22 +103,22 @@ final class Analysis implements AutoCloseable {
         minuteEnds[id] = Long.MIN_VALUE;
         Instrument instrument = instruments.apply(id);
         states[partition].add(instrument);
-        states[partition].find(id).orElseThrow().bars().onEviction(barsCsv);
+        states[partition].find(id).orElseThrow().bars().onEviction(barsTable);
         classes[partition].add(instrument);
     }
 
     private void writeState(InstrumentState state) {
         if (state.hasTicks()) {
             state.write(record, 0);
-            statesCsv.write(state.instrument(), record);
+            statesTable.write(state.instrument(), record);
         }
     }
 
     @Override
     public void close() throws IOException {
-        try (barsCsv;
-                statesCsv;
-                signalsCsv) {
+        try (barsTable;
+                statesTable;
+                signalsTable) {
             // The statement closes all files, even if one of them fails.
         }
     }

@@ -29,14 +29,14 @@ class AnalyseCommandTest {
     private Path directory;
 
     @Test
-    void lateTicksCorrectTheBarTheyBelongToAndTooLateOnesAreCounted() throws IOException {
+    void noRowOfAFileIsLate() throws IOException {
         Path file = Files.writeString(directory.resolve("ticks.csv"), CSV);
         Run run = run(file.toString(), "--set", "state.lateness=4s", "--engines", "range");
         assertThat(run.code()).as(run.err()).isZero();
-        assertThat(run.out()).contains("5, of them 1 too late or invalid");
+        assertThat(run.out()).contains("5 read, 5 accepted");
         assertThat(Files.readAllLines(directory.resolve("out/bars.csv")).subList(1, 3))
                 .containsExactly(
-                        "ACME,1m,1704466740000,10.00,10.25,10.00,10.25,7,2",
+                        "ACME,1m,1704466740000,9.00,10.25,9.00,10.25,14,3",
                         "ACME,1m,1704466800000,10.50,11.00,10.50,11.00,2,2");
     }
 
@@ -48,13 +48,13 @@ class AnalyseCommandTest {
             2024-01-05T15:00:01Z,FINE,0.00012345,0.5
             2024-01-05T15:00:02Z,WHOLE,12,5
             2024-01-05T15:00:03Z,ZEROS,2.500,1.0
-            2024-01-05T15:00:04Z,WHOLE,-1.234,5
+            2024-01-05T15:00:04Z,WHOLE,1.234,-5
             yesterday,WHOLE,10.2345,5
             2024-01-05T15:00:06Z,FINE,1,250
             """);
         Run run = run(file.toString());
-        assertThat(run.code()).as(run.err()).isZero();
-        assertThat(run.out()).contains("8 read").contains("2 rejected");
+        assertThat(run.code()).as(run.err()).isEqualTo(InputReport.ROWS_DROPPED);
+        assertThat(run.out()).contains("7 read").contains("2 rejected");
         assertThat(Files.readAllLines(directory.resolve("out/bars.csv")))
                 .contains(
                         "WHOLE,1m,1704466800000,10,12,10,12,10,2",
@@ -75,8 +75,8 @@ class AnalyseCommandTest {
             2024-01-05T15:00:02Z,OTHER,11.50,5
             """);
         Run run = run(file.toString(), "--price-decimals", "2", "--size-decimals", "1");
-        assertThat(run.code()).as(run.err()).isZero();
-        assertThat(run.out()).contains("4 read, 2 accepted").contains("1 rejected");
+        assertThat(run.code()).as(run.err()).isEqualTo(InputReport.ROWS_DROPPED);
+        assertThat(run.out()).contains("3 read, 2 accepted").contains("1 rejected");
         assertThat(Files.readAllLines(directory.resolve("out/bars.csv")))
                 .contains(
                         "ACME,1m,1704466800000,10.00,10.00,10.00,10.00,5.0,1",
@@ -89,13 +89,13 @@ class AnalyseCommandTest {
         Run run = run(file.toString(), "--price-decimals", "4", "--engines", "range");
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(Files.readAllLines(directory.resolve("out/bars.csv")))
-                .contains("ACME,1m,1704466740000,10.0000,10.2500,10.0000,10.2500,7,2");
+                .contains("ACME,1m,1704466740000,9.0000,10.2500,9.0000,10.2500,14,3");
     }
 
     @Test
     void rejectedLinesAreWrittenWithTheirNumberAndReasonInEachRun() throws IOException {
         StringBuilder lines = new StringBuilder(CSV)
-                .append("2024-01-05T15:00:31.000Z,ACME,-1,1\n")
+                .append("2024-01-05T15:00:31.000Z,ACME,x,1\n")
                 .append("2024-01-05T15:00:31.000Z,ACME\n")
                 .append("2024-01-05T15:00:31.000Z,AC\"\u0001\"ME,1,1\n");
         for (int line = 10; line <= 3_000; line++) {
@@ -109,13 +109,15 @@ class AnalyseCommandTest {
         List<String> written = Files.readAllLines(directory.resolve("out/rejects.csv"));
         assertThat(written).hasSize(2_995);
         assertThat(written.subList(0, 5))
-                .containsExactly(
-                        "record,reason,text",
-                        "7,price_range,\"2024-01-05T15:00:31.000Z,ACME,-1,1\"",
-                        "8,truncated,\"2024-01-05T15:00:31.000Z,ACME\"",
-                        "9,symbol,\"2024-01-05T15:00:31.000Z,AC\"\".\"\"ME,1,1\"",
-                        "10,time,\"yesterday,ACME,1,1\"");
-        assertThat(written.getLast()).isEqualTo("3000,time,\"yesterday,ACME,1,1\"");
+                .zipSatisfy(
+                        List.of(
+                                "record,reason,text",
+                                "7,price,\"2024-01-05T15:00:31.000Z,ACME,x,1\"",
+                                "8,truncated,\"2024-01-05T15:00:31.000Z,ACME\"",
+                                "9,symbol,\"2024-01-05T15:00:31.000Z,AC\"\".\"\"ME,1,1\"",
+                                "10,time,\"yesterday,ACME,1,1\""),
+                        (row, start) -> assertThat(row).startsWith(start));
+        assertThat(written.getLast()).startsWith("3000,time,\"yesterday,ACME,1,1\"");
         run(file.toString(), "--partitions", "3");
         assertThat(Files.readAllLines(directory.resolve("out/rejects.csv"))).isEqualTo(written);
     }
@@ -126,8 +128,10 @@ class AnalyseCommandTest {
             value = {
                 "--engines oracle|engines: 'oracle' is not allowed; allowed are crossover,",
                 "--calendar mars|calendar: 'mars' is not allowed",
-                "--price-decimals 25|--price-decimals: '25' is not allowed, allowed is 0 to 24",
-                "--size-decimals -1|--size-decimals: '-1' is not allowed, allowed is 0 to 24",
+                "--price-decimals 30|--price-decimals: '30'",
+                "--zone Mars|--zone: 'Mars' is not allowed; allowed is a zone such as",
+                "--columns cost=3|with the roles [time, date, symbol, price,",
+                "--columns price=px|there is no column 'px' for price. The columns are timestamp, symbol, price, size",
                 "--partitions 0|partitions: '0' is not allowed; allowed is 1 to 4096",
                 "--set state.lookbacks=50|needs the lookback 20, and the states have [50]; add it to state.lookbacks",
                 "--set state.lateness=5|state.lateness: '5'"

@@ -82,9 +82,7 @@ class AnalyseUsTradesTest {
 
     @Test
     void allRowsAreCounted() {
-        assertThat(analyse("rows"))
-                .contains("388,418 read, 388,417 accepted, 1 of other kinds, 0 rejected")
-                .contains("388,417, of them 0 too late or invalid");
+        assertThat(analyse("rows")).contains("388,418 read, 388,417 accepted, 1 of other kinds, 0 rejected");
     }
 
     private static String analyse(String name, String... further) {

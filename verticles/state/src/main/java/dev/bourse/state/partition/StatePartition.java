@@ -32,6 +32,7 @@ public final class StatePartition {
     private int size;
     private long removals;
     private long missing;
+    private TickOutcome lastOutcome = TickOutcome.APPLIED;
 
     /** A partition without instruments. */
     public StatePartition(int partition, Partitions partitions, StateRules rules) {
@@ -125,6 +126,11 @@ public final class StatePartition {
         return changed != null;
     }
 
+    /** What became of the last tick of a known instrument. */
+    public TickOutcome lastOutcome() {
+        return lastOutcome;
+    }
+
     /** Applies a batch. Returns a record for each tick that changed a state, in their order. */
     public Applied apply(TickBatch ticks) {
         return apply(ticks, ticks.header().sequence());
@@ -215,6 +221,7 @@ public final class StatePartition {
         TickOutcome outcome = state.apply(epoch, sequence, time, price, tickSize, flags);
         missing += state.missing() - missingBefore;
         counts.count(outcome);
+        lastOutcome = outcome;
         return outcome.isApplied() && state.hasTicks() ? state : null;
     }
 

@@ -1,0 +1,119 @@
+package dev.bourse.data.file;
+
+import dev.bourse.data.layout.Row;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * How a file with separated values is written. DuckDB can guess this too, but a few broken lines or decimal commas lead
+ * it to another table without a word.
+ *
+ * @param skipped lines before the first row, the header included
+ * @param names of the columns, numbers if there is no header
+ */
+record CsvDialect(char separator, char quote, int skipped, List<String> names) {
+    /** A comma can be part of a number and a space part of a time, so these come last. */
+    private static final List<Character> SEPARATORS = List.of('\t', ';', '|', ',', ' ');
+
+    private static final int LINES = 100;
+    private static final Pattern VALUE = Pattern.compile("[-+$]?\\d[-+\\d.,:/ TZ]*");
+
+    /** @throws IllegalArgumentException if the text is not the beginning of a table */
+    static CsvDialect of(String head) {
+        List<String> lines = head.lines().limit(LINES).toList();
+        char quote = !head.contains("\"")
+                        && Pattern.compile("(?m)(^|[,;\t|])'[^'\n]*'([,;\t|]|$)")
+                                .matcher(head)
+                                .find()
+                ? '\''
+                : '"';
+        for (char separator : SEPARATORS) {
+            List<List<String>> rows =
+                    lines.stream().map(line -> split(line, separator, quote)).toList();
+            int[] widths = IntStream.range(0, lines.size())
+                    .filter(line -> !isComment(lines.get(line)))
+                    .map(line -> rows.get(line).size())
+                    .toArray();
+            int[] separated =
+                    Arrays.stream(widths).filter(width -> width > 1).sorted().toArray();
+            if (2 * separated.length >= widths.length && separated.length > 0 && !head.contains("\0")) {
+                Optional<CsvDialect> table = table(lines, rows, separated[separated.length / 2], separator, quote);
+                if (table.isPresent()) {
+                    return table.get();
+                }
+            }
+        }
+        throw new IllegalArgumentException(
+                "the format is unknown; known are CSV, JSON, Parquet and ITCH 5.0, also in gz, zst and zip");
+    }
+
+    /** Titles and comments can stand before the table. Its header is the last wide line before the first values. */
+    private static Optional<CsvDialect> table(
+            List<String> lines, List<List<String>> rows, int width, char separator, char quote) {
+        Optional<CsvDialect> withHeader = Optional.empty();
+        for (int line = 0; line < rows.size(); line++) {
+            List<String> cells = rows.get(line);
+            boolean comment = isComment(lines.get(line));
+            if (comment ? cells.size() != width : 2 * cells.size() <= width) {
+                continue;
+            }
+            boolean values = cells.stream().anyMatch(cell -> VALUE.matcher(cell).matches());
+            if (!values && 2 * Collections.frequency(cells, "") <= cells.size()) {
+                withHeader = Optional.of(new CsvDialect(separator, quote, line + 1, withoutEmptyEnd(cells)));
+                if (!comment && cells.size() >= width) {
+                    break;
+                }
+            } else if (values && !comment) {
+                return Optional.of(withHeader.orElse(new CsvDialect(separator, quote, line, Row.numbered(width))));
+            }
+        }
+        return withHeader.filter(dialect -> separator == ','
+                || dialect.names().size() > 2
+                || !lines.getFirst().contains(","));
+    }
+
+    private static List<String> withoutEmptyEnd(List<String> names) {
+        return names.getLast().isEmpty() ? withoutEmptyEnd(names.subList(0, names.size() - 1)) : List.copyOf(names);
+    }
+
+    private static boolean isComment(String line) {
+        return line.isBlank() || line.startsWith("#") || line.startsWith("sep=");
+    }
+
+    private static List<String> split(String line, char separator, char quote) {
+        List<String> cells = new ArrayList<>();
+        StringBuilder cell = new StringBuilder();
+        boolean quoted = false;
+        for (int index = 0; index < line.length(); index++) {
+            char character = line.charAt(index);
+            if (character == quote) {
+                quoted = !quoted;
+            } else if (character == separator && !quoted) {
+                cells.add(cell.toString().strip());
+                cell.setLength(0);
+            } else {
+                cell.append(character);
+            }
+        }
+        cells.add(cell.toString().strip());
+        return cells;
+    }
+
+    /** Whether a quote that is not closed has made further rows a part of this one. */
+    boolean hasSwallowedRows(String row) {
+        int lineEnd = Math.max(row.indexOf('\n'), row.indexOf('\r'));
+        return lineEnd >= 0
+                && row.chars().filter(character -> character == separator).count() >= names.size() - 1;
+    }
+
+    @Override
+    public String toString() {
+        return "CSV with " + (separator == '\t' ? "tabs" : "'" + separator + "'")
+                + (names.equals(Row.numbered(names.size())) ? ", no header" : ", header in line " + skipped);
+    }
+}

@@ -1,0 +1,141 @@
+package dev.bourse.data.file;
+
+import dev.bourse.data.layout.Row;
+import dev.bourse.tables.DuckDb;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import org.duckdb.DuckDBChunkedResult;
+import org.duckdb.DuckDBPreparedStatement;
+import org.duckdb.DuckDBReadableVector;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows of a CSV or Parquet file. DuckDB delivers all values as text, since its own guess would make prices
+ * floating-point numbers. It joins the cells of a row, because each value costs a call of native code.
+ */
+final class DuckDbRows implements RowSource {
+    private final Connection database;
+    private final String query;
+    private final List<String> names;
+    private final @Nullable CsvDialect dialect;
+
+    private DuckDbRows(
+            Connection database, List<String> cells, String source, List<String> names, @Nullable CsvDialect dialect) {
+        this.database = database;
+        this.query = "SELECT concat_ws(chr(" + (int) Row.SEPARATOR + "), " + String.join(", ", cells)
+                + ") AS cells FROM " + source;
+        this.names = List.copyOf(names);
+        this.dialect = dialect;
+    }
+
+    /** Only the missing cells of a short row are null, and a further column shows that a row is too long. */
+    static DuckDbRows csv(Connection database, SourceFile file, CsvDialect dialect) {
+        List<String> cells = Row.numbered(dialect.names().size() + 1).stream()
+                .map("c"::concat)
+                .toList();
+        String quote = DuckDb.literal(String.valueOf(dialect.quote()));
+        String source = """
+            read_csv(%s, compression = '%s', encoding = '%s', delim = '%s', quote = %s, escape = %s, skip = %s,
+                columns = {%s: 'VARCHAR'}, auto_detect = false, header = false, hive_partitioning = false,
+                nullstr = chr(1), null_padding = true, strict_mode = false, parallel = false, store_rejects = true)
+            """.formatted(
+                        DuckDb.file(file.path()),
+                        file.compression(),
+                        file.charset().name().replace("ISO-8859", "latin").toLowerCase(Locale.ROOT),
+                        dialect.separator(),
+                        quote,
+                        quote,
+                        dialect.skipped(),
+                        String.join(": 'VARCHAR', ", cells));
+        return new DuckDbRows(database, cells, source, dialect.names(), dialect);
+    }
+
+    static DuckDbRows parquet(Connection database, SourceFile file) throws SQLException {
+        String source = "read_parquet(" + DuckDb.file(file.path()) + ")";
+        List<String> names = new ArrayList<>();
+        List<String> cells = new ArrayList<>();
+        try (Statement statement = database.createStatement();
+                ResultSet columns = statement.executeQuery("DESCRIBE FROM " + source)) {
+            while (columns.next()) {
+                names.add(columns.getString("column_name"));
+                String value = DuckDb.identifier(names.getLast());
+                boolean instant = columns.getString("column_type").matches("TIMESTAMP(TZ\\w*| WITH TIME ZONE)");
+                // The cast of a time with a zone is several times slower.
+                String text =
+                        instant ? "make_timestamp_ns(epoch_ns(" + value + "))::VARCHAR || 'Z'" : value + "::VARCHAR";
+                cells.add("coalesce(" + text + ", '')");
+            }
+        }
+        return new DuckDbRows(database, cells, source, names, null);
+    }
+
+    @Override
+    public void scan(Predicate<Row> rows, Faults faults) throws IOException {
+        try (Statement statement = database.createStatement()) {
+            statement.execute("DROP TABLE IF EXISTS reject_errors; DROP TABLE IF EXISTS reject_scans");
+            if (stream(rows, faults) && dialect != null) {
+                reportSkippedLines(statement, faults);
+            }
+        } catch (SQLException unreadable) {
+            throw new IOException(unreadable.getMessage(), unreadable);
+        }
+    }
+
+    /** Returns whether all rows were read. The driver hides a failure amid a result, so a null marks its true end. */
+    private boolean stream(Predicate<Row> rows, Faults faults) throws SQLException {
+        long number = dialect == null ? 0 : dialect.skipped();
+        try (PreparedStatement statement = database.prepareStatement(query + " UNION ALL SELECT NULL");
+                DuckDBChunkedResult result =
+                        statement.unwrap(DuckDBPreparedStatement.class).query()) {
+            boolean ended = false;
+            while (result.nextChunk()) {
+                DuckDBReadableVector vector = result.chunk().vector(0);
+                for (int index = 0; index < vector.rowCount(); index++) {
+                    String cells = vector.getString(index);
+                    ended = cells == null;
+                    if (cells != null && !pass(++number, cells, rows, faults)) {
+                        return false;
+                    }
+                }
+            }
+            if (ended) {
+                return true;
+            }
+        }
+        throw new SQLException("the file is damaged or cut off after row " + number);
+    }
+
+    private boolean pass(long number, String cells, Predicate<Row> rows, Faults faults) {
+        Row row = new Row(number, names, cells);
+        if (dialect != null && dialect.hasSwallowedRows(cells)) {
+            faults.malformed(
+                    number,
+                    row.toString(),
+                    "a quote is not closed, " + cells.lines().count() + " lines are lost");
+            return true;
+        }
+        return rows.test(row);
+    }
+
+    private static void reportSkippedLines(Statement statement, Faults faults) throws SQLException {
+        try (ResultSet lines = statement.executeQuery(
+                "SELECT line, min(csv_line), min(error_message) FROM reject_errors GROUP BY line ORDER BY line")) {
+            while (lines.next()) {
+                faults.malformed(lines.getLong(1), lines.getString(2), lines.getString(3));
+            }
+        }
+    }
+
+    @Override
+    public String toString() {
+        return dialect == null ? "Parquet" : dialect.toString();
+    }
+}

@@ -1,0 +1,159 @@
+package dev.bourse.data.file;
+
+import dev.bourse.data.format.RecordFormat;
+import dev.bourse.data.format.TickFormat;
+import dev.bourse.data.layout.FileTick;
+import dev.bourse.data.layout.InvalidRow;
+import dev.bourse.data.layout.ReadHints;
+import dev.bourse.data.layout.Row;
+import dev.bourse.data.layout.RowReader;
+import dev.bourse.data.layout.Survey;
+import dev.bourse.data.record.LocalInstruments;
+import dev.bourse.data.record.RecordCounters;
+import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.data.record.SymbolCache;
+import dev.bourse.data.record.TickSink;
+import dev.bourse.tables.DuckDb;
+import java.io.IOException;
+import java.io.InputStream;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Reads files one after the other, each with the reader of its format, and passes on their ticks unsorted. */
+final class FileLoader implements AutoCloseable {
+    private static final int DATABASE_MEGABYTES = 512;
+
+    /** One thread of DuckDB reads ahead while the caller converts. */
+    private static final int DATABASE_THREADS = 2;
+
+    private final ReadHints hints;
+    private final LocalInstruments symbols;
+    private final RowLedger ledger;
+    private final Consumer<FileTick> sink;
+    private @Nullable Connection database;
+
+    /** @param symbols numbers the symbols. Its decimals have no meaning */
+    FileLoader(ReadHints hints, LocalInstruments symbols, RowLedger ledger, Consumer<FileTick> sink) {
+        this.hints = hints;
+        this.symbols = symbols;
+        this.ledger = ledger;
+        this.sink = sink;
+    }
+
+    /** Reads a file, and returns how it was understood. */
+    List<String> load(SourceFile file) throws IOException {
+        if (file.headText().isBlank()) {
+            return List.of("the file is empty");
+        }
+        try {
+            Optional<TickFormat> format =
+                    TickFormat.detect(file.head()).filter(own -> hints.columns().isEmpty());
+            return format.isPresent() ? loadRecords(file, format.get()) : loadRows(file, rowsOf(file));
+        } catch (IOException | SQLException | IllegalArgumentException unreadable) {
+            String reason =
+                    String.valueOf(unreadable.getMessage()).lines().findFirst().orElse("");
+            throw new IOException(file.name() + ": " + reason, unreadable);
+        }
+    }
+
+    private RowSource rowsOf(SourceFile file) throws SQLException {
+        if (file.beginsWith("PAR1")) {
+            return DuckDbRows.parquet(database(), file);
+        }
+        String head = file.headText();
+        return JsonRows.isJson(head) ? new JsonRows(file) : DuckDbRows.csv(database(), file, CsvDialect.of(head));
+    }
+
+    private List<String> loadRows(SourceFile file, RowSource rows) throws IOException {
+        Survey survey = new Survey(file.fileName(), hints);
+        rows.scan(survey::add, (number, text, detail) -> {});
+        boolean newestFirst = survey.isNewestFirst();
+        Set<String> notes = new LinkedHashSet<>(List.of(rows + (newestFirst ? ", newest row first" : "")));
+        RowReader reader = survey.reader(new SymbolCache(symbols), notes::add);
+        ledger.begin(file.name(), newestFirst);
+        rows.scan(
+                row -> loadRow(row, reader),
+                (number, text, detail) -> ledger.reject(ledger.origin(number), RecordVerdict.MALFORMED, text, detail));
+        return List.copyOf(notes);
+    }
+
+    private boolean loadRow(Row row, RowReader reader) {
+        long origin = ledger.origin(row.number());
+        try {
+            ledger.counters().adjust(reader.read(row, origin, sink), 1);
+        } catch (InvalidRow invalid) {
+            ledger.reject(origin, invalid.verdict(), row.toString(), invalid.detail());
+        }
+        return true;
+    }
+
+    private List<String> loadRecords(SourceFile file, TickFormat format) throws IOException {
+        LocalDate date = hints.date()
+                .or(file.fileName()::date)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the file has times of day only. Set --date, or put the date into its name as yyyymmdd"));
+        ZoneId zone = hints.zone().orElse(TickFormat.NEW_YORK);
+        ledger.begin(file.name(), false);
+        RecordCounters counters = new RecordCounters(rejected ->
+                ledger.reject(ledger.origin(rejected.number()), rejected.verdict(), rejected.excerpt(), ""));
+        FileTick tick = new FileTick();
+        tick.priceDecimals = TickFormat.PRICE_DECIMALS;
+        parse(
+                file,
+                format.reader(new SymbolCache(symbols), date, zone),
+                counters,
+                (symbol, time, price, size, flags) -> {
+                    tick.symbol = symbol;
+                    tick.nanos = time * FileTick.MILLI;
+                    tick.origin = ledger.origin(counters.records() + 1);
+                    tick.price = price;
+                    tick.size = size;
+                    tick.flags = flags;
+                    sink.accept(tick);
+                });
+        ledger.counters().adjust(RecordVerdict.ACCEPTED, counters.count(RecordVerdict.ACCEPTED));
+        counters.report().notTicks().forEach(ledger.counters()::adjust);
+        return List.of(format.toString(), "times of day of " + date + " (--date) in " + zone + " (--zone)");
+    }
+
+    private static void parse(SourceFile file, RecordFormat records, RecordCounters counters, TickSink ticks)
+            throws IOException {
+        byte[] buffer = new byte[2 * records.window()];
+        try (InputStream input = file.open()) {
+            int filled = 0;
+            for (boolean end = false; !end; ) {
+                filled += input.readNBytes(buffer, filled, buffer.length - filled);
+                end = filled < buffer.length;
+                int taken = records.take(buffer, 0, filled, end, ticks, counters);
+                filled -= taken;
+                System.arraycopy(buffer, taken, buffer, 0, filled);
+            }
+        }
+    }
+
+    private Connection database() throws SQLException {
+        if (database == null) {
+            database = DuckDb.open(DATABASE_MEGABYTES, DATABASE_THREADS);
+        }
+        return database;
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            if (database != null) {
+                database.close();
+            }
+        } catch (SQLException failed) {
+            throw new IOException(failed);
+        }
+    }
+}

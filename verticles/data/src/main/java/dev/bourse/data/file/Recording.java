@@ -1,0 +1,190 @@
+package dev.bourse.data.file;
+
+import dev.bourse.data.layout.FileTick;
+import dev.bourse.data.layout.RecordedSymbol;
+import dev.bourse.data.layout.RepeatFilter;
+import dev.bourse.data.record.FeedReport;
+import dev.bourse.data.record.InstrumentDirectory;
+import dev.bourse.data.record.LocalInstruments;
+import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.data.record.TickSink;
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.instrument.Universe;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The ticks of recorded files in the order of their time, without repeated and cancelled trades. They can be read any
+ * number of times, also by several threads.
+ *
+ * <pre>{@code
+ * try (Recording recording = Recording.read(paths, options, instruments, listener)) {
+ *     recording.forEach((instrument, time, price, size, flags) -> ...);
+ * }
+ * }</pre>
+ */
+public final class Recording implements AutoCloseable {
+    private final TickSorter sorter = new TickSorter(TickSorter.RUN_TICKS);
+    private final LocalInstruments numbers = new LocalInstruments(Universe.EMPTY, true);
+    private final List<RecordedSymbol> symbols = new ArrayList<>();
+    private final RowLedger ledger;
+    private Universe universe = Universe.EMPTY;
+
+    private Recording(ReadListener listener) {
+        this.ledger = new RowLedger(listener);
+    }
+
+    /**
+     * Reads files, folders and zip archives to their end. Blocks.
+     *
+     * @param instruments has the instruments of the symbols, or adds them
+     * @throws IOException if a file is damaged or not understood. The message names the file and the remedy
+     */
+    public static Recording read(
+            List<Path> paths, FileOptions options, InstrumentDirectory instruments, ReadListener listener)
+            throws IOException {
+        Recording recording = new Recording(listener);
+        try {
+            recording.load(paths, options, listener);
+            recording.resolve(options, instruments, listener);
+            recording.settle();
+            return recording;
+        } catch (IOException | RuntimeException failed) {
+            recording.close();
+            throw failed;
+        }
+    }
+
+    /** The instruments of the ticks. */
+    public Universe universe() {
+        return universe;
+    }
+
+    /** What became of the rows. */
+    public FeedReport report() {
+        return ledger.counters().report();
+    }
+
+    /** Passes all ticks to the sink, on the calling thread. */
+    public void forEach(TickSink sink) throws IOException {
+        Cursor cursor = from(0);
+        while (cursor.next(sink)) {
+            // The sink has the tick.
+        }
+    }
+
+    /** Starts to read at a time in milliseconds since 1970. */
+    public Cursor from(long time) throws IOException {
+        return new Cursor(time * FileTick.MILLI);
+    }
+
+    private void load(List<Path> paths, FileOptions options, ReadListener listener) throws IOException {
+        try (FileLoader loader = new FileLoader(options.hints(), numbers, ledger, this::add)) {
+            for (Path path : paths) {
+                SourceFile.forEach(path, listener, file -> listener.understood(file.name(), loader.load(file)));
+            }
+        }
+        sorter.finish();
+    }
+
+    private void add(FileTick tick) {
+        while (tick.symbol >= symbols.size()) {
+            symbols.add(new RecordedSymbol(
+                    numbers.byId(symbols.size()).orElseThrow().symbol()));
+        }
+        symbols.get(tick.symbol).add(tick);
+        sorter.add(tick);
+        ledger.counters().ticks(1);
+    }
+
+    private void resolve(FileOptions options, InstrumentDirectory instruments, ReadListener listener) {
+        List<Instrument> found = new ArrayList<>();
+        for (RecordedSymbol symbol : symbols) {
+            symbol.resolve(instruments, options.priceDecimals(), options.sizeDecimals())
+                    .ifPresent(found::add);
+        }
+        universe = Universe.of(found);
+        List<RecordedSymbol> inexact =
+                symbols.stream().filter(symbol -> !symbol.isExact()).toList();
+        if (!inexact.isEmpty()) {
+            listener.understood(
+                    "all files",
+                    List.of(
+                            "symbols with values that do not fit their decimals: " + inexact.size() + ". "
+                                    + inexact.getFirst(),
+                            "such values are rejected, but floating-point numbers like 0.30000000000000004 are"
+                                    + " rounded"));
+        }
+    }
+
+    /** Reports the ticks that each cursor will leave out. */
+    private void settle() throws IOException {
+        if (symbols.stream().anyMatch(RecordedSymbol::hasCancels)) {
+            for (Cursor all = from(0); all.advance(); ) {
+                symbols.get(all.tick.symbol).matchCancel(all.tick);
+            }
+        }
+        if (symbols.stream().anyMatch(RecordedSymbol::mayLoseTicks)) {
+            for (Cursor all = from(0); all.advance(); ) {
+                RecordVerdict verdict = all.evaluate();
+                if (verdict != RecordVerdict.ACCEPTED) {
+                    all.drop(verdict, detail(verdict, symbols.get(all.tick.symbol)));
+                }
+            }
+        }
+    }
+
+    private static String detail(RecordVerdict verdict, RecordedSymbol symbol) {
+        return switch (verdict) {
+            case PRICE_SCALE, PRICE_RANGE, SIZE_SCALE, SIZE_RANGE -> symbol + ", and the value does not fit them";
+            case DUPLICATE -> "another row has the same symbol, time and id, but other values";
+            case UNKNOWN_TRADE -> "no trade in the 24 hours before the cancel has its id";
+            default -> "";
+        };
+    }
+
+    @Override
+    public void close() throws IOException {
+        sorter.close();
+    }
+
+    /** A place in the ticks. Used by one thread at a time, which may block. */
+    public final class Cursor {
+        private final FileTick tick = new FileTick();
+        private final RepeatFilter repeats = new RepeatFilter();
+        private final TickSorter.Merge merge;
+        private final long fromNanos;
+
+        private Cursor(long fromNanos) throws IOException {
+            this.merge = sorter.read(fromNanos);
+            this.fromNanos = fromNanos;
+        }
+
+        /** Passes the next tick to the sink. Returns false at the end. */
+        public boolean next(TickSink sink) throws IOException {
+            while (advance()) {
+                if (tick.nanos >= fromNanos && evaluate() == RecordVerdict.ACCEPTED) {
+                    sink.tick(tick.instrument, tick.nanos / FileTick.MILLI, tick.price, tick.size, tick.flags);
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        /** Reports that the last tick could not be used. Only one cursor of a recording may do this. */
+        public void drop(RecordVerdict verdict, String detail) {
+            ledger.revise(tick.origin, verdict, () -> symbols.get(tick.symbol).describe(tick), detail);
+        }
+
+        private boolean advance() throws IOException {
+            return merge.next(tick);
+        }
+
+        private RecordVerdict evaluate() {
+            RecordVerdict verdict = symbols.get(tick.symbol).convert(tick);
+            return verdict == RecordVerdict.ACCEPTED ? repeats.check(tick) : verdict;
+        }
+    }
+}

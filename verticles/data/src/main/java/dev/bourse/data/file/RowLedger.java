@@ -1,0 +1,73 @@
+package dev.bourse.data.file;
+
+import dev.bourse.data.record.RecordCounters;
+import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.data.record.Rejection;
+import dev.bourse.data.record.RejectionListener;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Accounts for each row of the files: its origin, its verdict, and the reason if it is dropped. */
+final class RowLedger {
+    private static final int ROW_BITS = 40;
+    private static final long LAST_ROW = (1L << ROW_BITS) - 1;
+
+    private final ReadListener listener;
+    private final List<String> files = new ArrayList<>();
+    private final BitSet reversed = new BitSet();
+    private final RecordCounters counters = new RecordCounters(RejectionListener.NONE);
+    private long lastOrigin = -1;
+    private RecordVerdict lastVerdict = RecordVerdict.ACCEPTED;
+
+    RowLedger(ReadListener listener) {
+        this.listener = listener;
+    }
+
+    /** The following rows are those of this file. */
+    void begin(String file, boolean newestFirst) {
+        reversed.set(files.size(), newestFirst);
+        files.add(file);
+    }
+
+    /** The {@link FileTick#origin} of a row of the current file. */
+    long origin(long row) {
+        int file = files.size() - 1;
+        return ((long) file << ROW_BITS) | place(file, row);
+    }
+
+    RecordCounters counters() {
+        return counters;
+    }
+
+    /** Counts and reports a row that is dropped. */
+    void reject(long origin, RecordVerdict verdict, String text, String detail) {
+        int file = (int) (origin >>> ROW_BITS);
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        Rejection rejection = Rejection.of(place(file, origin & LAST_ROW), verdict, bytes, 0, bytes.length);
+        counters.count(rejection);
+        listener.rejected(files.get(file), rejection, detail);
+    }
+
+    /** Changes the verdict on an accepted row because of one of its ticks. The first rejection of a row stays. */
+    void revise(long origin, RecordVerdict verdict, Supplier<String> text, String detail) {
+        counters.ticks(-1);
+        RecordVerdict before = origin == lastOrigin ? lastVerdict : RecordVerdict.ACCEPTED;
+        if (!before.rejected()) {
+            lastOrigin = origin;
+            lastVerdict = verdict;
+            counters.adjust(before, -1);
+            if (verdict.rejected()) {
+                reject(origin, verdict, text.get(), detail);
+            } else {
+                counters.adjust(verdict, 1);
+            }
+        }
+    }
+
+    private long place(int file, long row) {
+        return reversed.get(file) ? LAST_ROW - row : row;
+    }
+}

@@ -1,0 +1,59 @@
+package dev.bourse.data.layout;
+
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What the name of a file says about its rows.
+ *
+ * @param path with slashes, and with the name of the archive as a folder if the file is inside one
+ */
+public record FileName(String path) {
+    private static final Pattern DATE =
+            Pattern.compile("(?<!\\d)((?:19|20)\\d\\d)[-_]?(0[1-9]|1[0-2])[-_]?([0-3]\\d)(?!\\d)");
+    private static final Pattern EXTENSIONS =
+            Pattern.compile("(?i)(\\.(csv|tsv|psv|txt|dat|json|jsonl|ndjson|parquet|pq|itch|gz|zst|zip))+$");
+    private static final Pattern PARTITION = Pattern.compile("(?i)/(?:symbol|ticker)=([^/]+)/");
+
+    /** Dates, numbers, lengths of bars, and words for kinds of data. */
+    private static final Pattern NO_SYMBOL = Pattern.compile("(?i)\\d{4}-\\d\\d-\\d\\d|(?<![a-z\\d])(\\d+(?!\\.[a-z])"
+            + "|\\d+(s|m|min|h|d|w|mo)|[mhd]\\d+|(agg)?trades?|ticks?|quotes?|bars|candles?|candlestick|klines|ohlcv?t?"
+            + "|bookticker|second|minute|hour|daily|intraday|adjusted|dat|ascii|data|historicaldata|history|prices"
+            + "|t(?=_\\d{6}$)|export|part|last|spot|futures|binance|kraken|coinbase|bitfinex|bybit|okx)(?![a-z\\d])");
+
+    /** The last date in the path, as yyyymmdd or yyyy-mm-dd. */
+    public Optional<LocalDate> date() {
+        Optional<LocalDate> last = Optional.empty();
+        for (Matcher date = DATE.matcher(path); date.find(); ) {
+            YearMonth month = YearMonth.of(Integer.parseInt(date.group(1)), Integer.parseInt(date.group(2)));
+            int day = Integer.parseInt(date.group(3));
+            last = month.isValidDay(day) ? Optional.of(month.atDay(day)) : last;
+        }
+        return last;
+    }
+
+    /** Whether the extension is that of a file with market data. */
+    public boolean hasKnownExtension() {
+        return EXTENSIONS.matcher(path).find();
+    }
+
+    /** The first words of the name that can be a symbol, in upper case. If it has none, those of the nearest folder. */
+    String symbol() {
+        Matcher partition = PARTITION.matcher(path);
+        if (partition.find()) {
+            return partition.group(1);
+        }
+        return List.of(path.split("/")).reversed().stream()
+                .flatMap(
+                        name -> NO_SYMBOL.splitAsStream(EXTENSIONS.matcher(name).replaceFirst("")))
+                .map(words -> words.replaceAll("^[-_.,(^ ]+|[-_.,( ]+$", "").toUpperCase(Locale.ROOT))
+                .filter(words -> words.matches("[A-Z\\d].*") && !words.endsWith("="))
+                .findFirst()
+                .orElse("UNKNOWN");
+    }
+}

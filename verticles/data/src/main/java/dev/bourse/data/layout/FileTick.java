@@ -1,0 +1,35 @@
+package dev.bourse.data.layout;
+
+/**
+ * A tick as its file has it, before the decimals of its instrument are known. Mutable, and used again for each tick.
+ */
+public final class FileTick {
+    /** The id of a tick that has none. */
+    public static final long NO_ID = 0;
+
+    /** Nanoseconds of a millisecond. */
+    public static final long MILLI = 1_000_000;
+
+    /** Number of the symbol, in the order of their first rows. */
+    public int symbol;
+
+    /** Id of the instrument, once the tick is converted. */
+    public int instrument;
+
+    /** Nanoseconds since 1970. */
+    public long nanos;
+
+    /** Above 0 and in their order for ids that are numbers. Below 0 for the hash of any other id. */
+    public long id;
+
+    /** The file and the row, in the order that ticks of the same time have. */
+    public long origin;
+
+    public long price;
+    public int priceDecimals;
+    public long size;
+    public int sizeDecimals;
+
+    /** See {@link dev.bourse.shared.message.TickFlags}. */
+    public int flags;
+}

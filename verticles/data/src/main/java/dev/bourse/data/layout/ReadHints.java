@@ -1,0 +1,57 @@
+package dev.bourse.data.layout;
+
+import dev.bourse.shared.calendar.TradingCalendar;
+import dev.bourse.shared.instrument.Decimals;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the user knows about files. All that is empty is found from their content and their names.
+ *
+ * @param columns see {@link Role#parseColumns}
+ * @param symbol symbol of rows that have none
+ * @param zone zone of times that have none
+ * @param date date of times of day
+ * @param timeUnit unit of times that are numbers
+ * @param calendar gives the start of a date without a time, if no zone is set
+ */
+public record ReadHints(
+        Map<Role, String> columns,
+        Optional<String> symbol,
+        Optional<ZoneId> zone,
+        Optional<LocalDate> date,
+        Optional<Unit> timeUnit,
+        Optional<DateOrder> dateOrder,
+        Optional<DecimalMark> decimalMark,
+        TradingCalendar calendar) {
+
+    /** The unit of a time that is a number. */
+    public enum Unit {
+        S(9, "seconds"),
+        MS(6, "milliseconds"),
+        US(3, "microseconds"),
+        NS(0, "nanoseconds");
+
+        final long nanos;
+        final String word;
+
+        Unit(int zeros, String word) {
+            this.nanos = Decimals.power(zeros);
+            this.word = word;
+        }
+    }
+
+    /** Whether 03/04/2025 begins with the day or with the month. */
+    public enum DateOrder {
+        DMY,
+        MDY
+    }
+
+    /** The character before the decimals. The other one separates thousands. */
+    public enum DecimalMark {
+        POINT,
+        COMMA
+    }
+}

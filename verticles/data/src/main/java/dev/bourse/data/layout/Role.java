@@ -1,0 +1,91 @@
+package dev.bourse.data.layout;
+
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The meaning of a column, with its usual names. If a table has several of the names, the first one wins. */
+public enum Role {
+    TIME("timestamp tsevent siptimestamp tradetime transacttime transactiontime opentime datetime time unix ts"
+            + " windowstart starttime start eventtime exchangetime gmttime localtime timemsc epoch createdat t"),
+    /** The date of a time of day. */
+    DATE("date tradedate day dtyyyymmdd"),
+    SYMBOL("symbol ticker sym symroot pair productid instrument instrumentname instid ric contract security stock"
+            + " isin code coin asset market instrumentid name s"),
+    PRICE("price tradeprice lastprice last px lastpx ltp rate p"),
+    SIZE("size tradesize lastsize quantity qty lastqty sz shares amount tradevolume basevolume volume vol q v"),
+    /** A size that is negative if the seller was the aggressor. */
+    SIGNED_SIZE(""),
+    /** The side of the aggressor. */
+    SIDE("takerside aggressor aggressorside side direction buysell"),
+    /** The side of the resting order. True means buy. */
+    MAKER_SIDE("isbuyermaker buyermaker makerside"),
+    ID("tradeid aggtradeid trdmatchid execid matchid tid id"),
+    /** Letters of US sale conditions. */
+    CONDITIONS("conditions condition salecondition saleconditions trscond cond"),
+    /** US sale conditions as a hexadecimal mask of AlgoSeek and LEAN. */
+    CONDITION_MASK(""),
+    KIND("kind type eventtype event action"),
+    /** The correction indicator of the consolidated tape. */
+    CORRECTION("correction trcorr tradecorrectionindicator"),
+    /** Whether the trade of this row was cancelled. */
+    CANCELLED("cancelled canceled iscancelled iscanceled busted"),
+    SUSPICIOUS("suspicious"),
+    /** New shares for one old share, from this row on. */
+    SPLIT("split splitratio splitfactor splitcoefficient"),
+    BID("bid bidprice bestbid bestbidprice bidpx bidpx00 bp"),
+    BID_SIZE("bidsize bidqty bidquantity bidamount bidvolume bestbidqty bestbidsize bidsz bidsz00 bidsiz bs"),
+    ASK("ask askprice bestask bestaskprice askpx askpx00 offer offerprice ap"),
+    ASK_SIZE("asksize askqty askquantity askamount askvolume bestaskqty bestasksize asksz asksz00 asksiz offersize as"),
+    OPEN("open openprice priceopen o"),
+    HIGH("high highprice pricehigh h"),
+    LOW("low lowprice pricelow l"),
+    CLOSE("close closeprice priceclose closelast c");
+
+    static final List<Role> PRICES = List.of(PRICE, BID, ASK, OPEN, HIGH, LOW, CLOSE);
+    static final List<Role> SIZES = List.of(SIZE, SIGNED_SIZE, BID_SIZE, ASK_SIZE);
+
+    private final String usualNames;
+
+    Role(String usualNames) {
+        this.usualNames = usualNames;
+    }
+
+    /**
+     * Parses a list such as {@code time=ts,price=2/10000,side=}. A column is a name or a number from 1 on, and can have
+     * a divisor. An empty one switches the role off.
+     *
+     * @throws IllegalArgumentException if a role is unknown
+     */
+    public static Map<Role, String> parseColumns(String list) {
+        Map<Role, String> columns = new EnumMap<>(Role.class);
+        for (String entry : list.isBlank() ? new String[0] : list.split(",", -1)) {
+            String[] parts = entry.split("=", 2);
+            String name = plain(parts[0]);
+            Role role = Arrays.stream(values())
+                    .filter(known -> parts.length == 2)
+                    .filter(known -> plain(known.name()).equals(name)
+                            || known.usualNames().contains(name))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("unknown role in " + entry));
+            columns.put(role, parts[1].strip());
+        }
+        return columns;
+    }
+
+    /** A name in lower case without punctuation, and without a number in front as in "1. open". */
+    static String plain(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("^\\d\\. |[^\\p{L}\\d]", "");
+    }
+
+    List<String> usualNames() {
+        return usualNames.isEmpty() ? List.of() : List.of(usualNames.split(" "));
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,142 @@
+package dev.bourse.data.layout;
+
+import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.data.record.SymbolCache;
+import dev.bourse.shared.instrument.Instrument;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the rows of one file into ticks, as its {@link Survey} has understood them. Used by one thread. */
+public final class RowReader {
+    /** yfinance has these in the time column of its second and third line. */
+    private static final Set<String> FURTHER_HEADERS = Set.of("Ticker", "Date", "Datetime");
+
+    private final Survey survey;
+    private final String symbolOfFile;
+    private final byte[] symbolBytes;
+    private final SymbolCache symbols;
+    private final Consumer<String> notes;
+    private final Map<List<String>, Shape> shapes = new HashMap<>();
+    private @Nullable Shape last;
+    private long venueNanos;
+
+    /** The readers for rows with the same names. */
+    private final class Shape {
+        private final List<String> names;
+        private final Layout layout;
+        private final TimeText times;
+        private final RowTicks ticks;
+        private final boolean hasReceiveTime;
+        private boolean described;
+
+        Shape(Row first) {
+            names = first.names();
+            layout = survey.layoutOf(first);
+            times = survey.times(layout);
+            ticks = new RowTicks(layout, new NumberText(survey.mark()), notes);
+            hasReceiveTime = layout.has(Role.TIME) && layout.name(Role.TIME).equals(Row.RECEIVED);
+        }
+    }
+
+    RowReader(Survey survey, String symbolOfFile, SymbolCache symbols, Consumer<String> notes) {
+        this.survey = survey;
+        this.symbolOfFile = symbolOfFile;
+        this.symbolBytes = symbolOfFile.getBytes(StandardCharsets.UTF_8);
+        this.symbols = symbols;
+        this.notes = notes;
+    }
+
+    /**
+     * Passes on the ticks of a row, if the whole row is valid.
+     *
+     * @throws InvalidRow if the row is rejected
+     */
+    public RecordVerdict read(Row row, long origin, Consumer<FileTick> sink) {
+        Shape shape = last;
+        if (shape == null || !shape.names.equals(row.names())) {
+            shape = shapes.computeIfAbsent(row.names(), names -> new Shape(row));
+            last = shape;
+        }
+        try {
+            RecordVerdict verdict = shape.ticks.read(row);
+            if (verdict == RecordVerdict.ACCEPTED) {
+                emit(shape, row, origin, sink);
+            }
+            return verdict;
+        } catch (InvalidRow invalid) {
+            if (row.toString().matches("[, ]*|#.*")) {
+                return RecordVerdict.BLANK;
+            }
+            if (row.toString().equals(String.join(",", row.names()))
+                    || FURTHER_HEADERS.contains(row.text(shape.layout.column(Role.TIME)))) {
+                return RecordVerdict.HEADER;
+            }
+            throw invalid;
+        }
+    }
+
+    private void emit(Shape shape, Row row, long origin, Consumer<FileTick> sink) {
+        long nanos = shape.times.read(row);
+        int column = shape.layout.column(Role.SYMBOL);
+        int symbol = column == Layout.NONE
+                ? symbol(symbolBytes, 0, symbolBytes.length)
+                : symbol(row.bytes(), row.from(column), row.to(column));
+        if (!shape.described) {
+            describe(shape, row, nanos);
+        }
+        if (!shape.hasReceiveTime) {
+            venueNanos = nanos;
+        } else if (venueNanos > 0) {
+            // The clock of a recorder can be seconds away from that of the venue.
+            notes.accept("a message without a time of the venue follows the last one that has such a time");
+            nanos = venueNanos + 1;
+        }
+        for (int index = 0; index < shape.ticks.count(); index++) {
+            FileTick tick = shape.ticks.tick(index);
+            tick.symbol = symbol;
+            tick.nanos = nanos;
+            tick.origin = origin;
+            sink.accept(tick);
+        }
+    }
+
+    private int symbol(byte[] bytes, int from, int to) {
+        if (to - from > 1 && bytes[from] == '^') {
+            notes.accept("symbols lose the ^ in front, which stands for calculated instruments");
+            return symbol(bytes, from + 1, to);
+        }
+        Instrument known = symbols.find(bytes, from, to);
+        Instrument instrument = known != null ? known : symbols.findOrAdd(bytes, from, to, 0, 0);
+        if (instrument == null) {
+            throw new InvalidRow(
+                    RecordVerdict.SYMBOL,
+                    "symbol: '" + new String(bytes, from, to - from, StandardCharsets.UTF_8)
+                            + "' is not allowed; allowed are 1 to 64 characters of ASCII without comma, quote and"
+                            + " backslash");
+        }
+        return instrument.id();
+    }
+
+    private void describe(Shape shape, Row row, long nanos) {
+        shape.described = true;
+        Layout layout = shape.layout;
+        notes.accept(layout.toString());
+        notes.accept(shape.times.form() + ": '" + row.text(layout.column(Role.TIME)) + "' is "
+                + Instant.EPOCH.plusNanos(nanos));
+        if (!layout.has(Role.SYMBOL)) {
+            notes.accept("no column has the symbol, it is " + symbolOfFile + " (--symbol)");
+        }
+        if (layout.has(Role.CLOSE)) {
+            notes.accept(
+                    "all prices of a bar get its time, so shorter bars have no meaning, and trades are not counted");
+        } else if (layout.has(Role.PRICE) && !layout.has(Role.SIZE) && !layout.has(Role.SIGNED_SIZE)) {
+            notes.accept("no column has the size, so all volumes are 0");
+        }
+    }
+}

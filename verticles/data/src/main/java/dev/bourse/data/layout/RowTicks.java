@@ -1,0 +1,232 @@
+package dev.bourse.data.layout;
+
+import dev.bourse.data.format.Digits;
+import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.shared.instrument.Decimals;
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.TickFlags;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Makes the ticks of the rows of one layout, without their time and symbol. Used by one thread. */
+final class RowTicks {
+    /** A split, a quote and a bar. */
+    private static final int MOST_TICKS = 7;
+
+    private static final Pattern RATIO =
+            Pattern.compile("(\\d{1,6}(?:\\.\\d{1,12})?)(?: ?(?:[:/]|-?for-?) ?([1-9]\\d{0,5}))?");
+
+    private final Layout layout;
+    private final NumberText numbers;
+    private final Words words;
+    private final FileTick[] ticks =
+            Stream.generate(FileTick::new).limit(MOST_TICKS).toArray(FileTick[]::new);
+    private int count;
+
+    RowTicks(Layout layout, NumberText numbers, Consumer<String> notes) {
+        this.layout = layout;
+        this.numbers = numbers;
+        this.words = new Words(layout, notes);
+    }
+
+    /** The number of ticks of the last accepted row. */
+    int count() {
+        return count;
+    }
+
+    FileTick tick(int index) {
+        return ticks[index];
+    }
+
+    /** @throws InvalidRow if the row is rejected */
+    RecordVerdict read(Row row) {
+        count = 0;
+        int kind = layout.isBook() ? Words.BOOK : words.kind(row);
+        if (kind < 0) {
+            return kind == Words.BOOK ? quoteOfBook(row) : RecordVerdict.REFERENCE;
+        }
+        check(row);
+        if (words.isBroken(row)) {
+            return RecordVerdict.BROKEN_TRADE;
+        }
+        if (has(row, Role.SPLIT)) {
+            split(row.text(layout.column(Role.SPLIT)));
+        } else if (kind == TickFlags.SPLIT) {
+            split(row.text(layout.column(Role.PRICE))
+                    + (has(row, Role.SIZE) ? ":" + row.text(layout.column(Role.SIZE)) : ""));
+        }
+        quote(row);
+        if (layout.has(Role.CLOSE)) {
+            bar(row);
+        } else if (kind != TickFlags.SPLIT && (count == 0 || has(row, Role.PRICE))) {
+            trade(row, kind);
+        }
+        return RecordVerdict.ACCEPTED;
+    }
+
+    private RecordVerdict quoteOfBook(Row row) {
+        if (layout.isUsable()) {
+            quote(row);
+        }
+        return count > 0 ? RecordVerdict.ACCEPTED : RecordVerdict.BOOK;
+    }
+
+    private void check(Row row) {
+        if (!layout.isUsable()) {
+            throw new InvalidRow(RecordVerdict.UNKNOWN_MESSAGE, layout.problem());
+        }
+        int columns = row.names().size();
+        if (row.cells() != columns) {
+            throw row.cells() < columns
+                    ? new InvalidRow(RecordVerdict.TRUNCATED, "the row has fewer than " + columns + " values")
+                    : new InvalidRow(RecordVerdict.MALFORMED, "the row has more than " + columns + " values");
+        }
+        if (words.isSet(row, Role.SUSPICIOUS)) {
+            throw new InvalidRow(RecordVerdict.SUSPICIOUS, "the vendor marks the row as suspicious");
+        }
+    }
+
+    private void trade(Row row, int kind) {
+        long id = words.id(row);
+        if (kind == TickFlags.CANCEL && id != FileTick.NO_ID) {
+            next(kind).id = id;
+            return;
+        }
+        FileTick tick = priced(row, Role.PRICE, TickFlags.isQuote(kind) ? kind : kind | words.flags(row));
+        tick.id = id;
+        if (layout.has(Role.SIGNED_SIZE)) {
+            size(row, Role.SIGNED_SIZE, tick);
+            tick.flags |= tick.size < 0 ? TickFlags.SELL : TickFlags.BUY;
+            tick.size = Math.abs(tick.size);
+        } else if (layout.has(Role.SIZE)) {
+            size(row, Role.SIZE, tick);
+        }
+    }
+
+    /** An empty cell leaves its side as it was. A price of 0 without a size means that the side has no orders. */
+    private void quote(Row row) {
+        if (has(row, Role.BID)) {
+            side(row, Role.BID, Role.BID_SIZE, TickFlags.BID | (has(row, Role.ASK) ? TickFlags.ASK_FOLLOWS : 0));
+        }
+        if (has(row, Role.ASK)) {
+            side(row, Role.ASK, Role.ASK_SIZE, TickFlags.ASK);
+        }
+    }
+
+    private void side(Row row, Role price, Role size, int flags) {
+        FileTick tick = priced(row, price, flags);
+        if (has(row, size)) {
+            size(row, size, tick);
+        }
+        tick.flags |= tick.price == 0 && tick.size == 0 ? TickFlags.EMPTY : 0;
+    }
+
+    /** A rising bar has its low before its high. The close has the whole volume. */
+    private void bar(Row row) {
+        int first = count;
+        BigDecimal close = price(row, Role.CLOSE);
+        BigDecimal open = layout.has(Role.OPEN) ? price(row, Role.OPEN) : close;
+        if ((layout.has(Role.HIGH) && price(row, Role.HIGH).compareTo(open.max(close)) < 0)
+                || (layout.has(Role.LOW) && price(row, Role.LOW).compareTo(open.min(close)) > 0)) {
+            throw new InvalidRow(
+                    RecordVerdict.PRICE_RANGE,
+                    "open and close are not between low and high."
+                            + " If the columns have another order, name them with --columns");
+        }
+        boolean rising = close.compareTo(open) >= 0;
+        for (Role role : List.of(Role.OPEN, rising ? Role.LOW : Role.HIGH, rising ? Role.HIGH : Role.LOW)) {
+            if (layout.has(role)) {
+                priced(row, role, TickFlags.NO_VOLUME);
+            }
+        }
+        FileTick last = priced(row, Role.CLOSE, TickFlags.NO_COUNT);
+        if (has(row, Role.SIZE)) {
+            size(row, Role.SIZE, last);
+        }
+        // With ids, a bar counts once if two files overlap.
+        for (int index = first; index < count && layout.has(Role.OPEN); index++) {
+            ticks[index].id = (long) index - count;
+        }
+    }
+
+    /** Ratios of 0 and 1 stand for no split. */
+    private void split(String text) {
+        Matcher ratio = RATIO.matcher(text);
+        if (!ratio.matches()) {
+            throw new InvalidRow(RecordVerdict.MALFORMED, "split: '" + text + "' is not a ratio such as 4, 0.1 or 3:2");
+        }
+        BigDecimal shares = new BigDecimal(ratio.group(1));
+        long after = shares.unscaledValue().longValueExact();
+        long before = Decimals.power(shares.scale()) * (ratio.group(2) == null ? 1 : Long.parseLong(ratio.group(2)));
+        if (after != 0 && after != before) {
+            long common =
+                    BigInteger.valueOf(after).gcd(BigInteger.valueOf(before)).longValue();
+            FileTick tick = next(TickFlags.SPLIT);
+            tick.price = after / common;
+            tick.size = before / common;
+            // With an id, a split counts once if two files overlap.
+            tick.id = -MOST_TICKS;
+        }
+    }
+
+    private BigDecimal price(Row row, Role role) {
+        return BigDecimal.valueOf(units(row, role, true), decimals(role));
+    }
+
+    private FileTick priced(Row row, Role role, int flags) {
+        FileTick tick = next(flags);
+        tick.price = units(row, role, true);
+        tick.priceDecimals = decimals(role);
+        return tick;
+    }
+
+    private void size(Row row, Role role, FileTick tick) {
+        tick.size = units(row, role, false);
+        tick.sizeDecimals = decimals(role);
+        if (tick.size < 0 && role != Role.SIGNED_SIZE) {
+            throw new InvalidRow(
+                    RecordVerdict.SIZE_RANGE,
+                    role + ": '" + row.text(layout.column(role))
+                            + "' is negative. If that means a sale, use --columns signed-size=" + layout.name(role));
+        }
+    }
+
+    private long units(Row row, Role role, boolean isPrice) {
+        long units = layout.has(role) ? numbers.read(row, layout.column(role)) : Digits.NOT_A_NUMBER;
+        if (Digits.isFault(units)
+                || Math.abs(units) > Instrument.MAX_PRICE
+                || decimals(role) > DecimalsChoice.MOST_WRITTEN) {
+            throw new InvalidRow(
+                    isPrice ? Digits.ofPrice(units) : Digits.ofSize(units),
+                    role + ": '" + row.text(layout.column(role))
+                            + (units == Digits.NOT_A_NUMBER
+                                    ? "' is not a number"
+                                    : "' has too many digits for 64 bits"));
+        }
+        return units;
+    }
+
+    private int decimals(Role role) {
+        return numbers.decimals() + layout.impliedDecimals(role);
+    }
+
+    private FileTick next(int flags) {
+        FileTick tick = ticks[count++];
+        tick.flags = flags;
+        tick.id = FileTick.NO_ID;
+        tick.price = 0;
+        tick.priceDecimals = 0;
+        tick.size = 0;
+        tick.sizeDecimals = 0;
+        return tick;
+    }
+
+    private boolean has(Row row, Role role) {
+        return !Words.isNull(row, layout.column(role));
+    }
+}

@@ -1,0 +1,269 @@
+package dev.bourse.data.layout;
+
+import dev.bourse.data.format.Digits;
+import dev.bourse.data.format.Times;
+import dev.bourse.data.layout.ReadHints.DateOrder;
+import dev.bourse.data.layout.ReadHints.Unit;
+import dev.bourse.data.record.RecordVerdict;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.zone.ZoneRules;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads the time of rows as nanoseconds since 1970. It remembers the last date and the last zone, so most rows need
+ * only their time of day parsed. Used by one thread.
+ */
+final class TimeText {
+    private static final long SECOND = 1_000_000_000;
+    private static final long DAY_SECONDS = 86_400;
+    private static final long END = Times.END * FileTick.MILLI;
+
+    /** A number with fewer digits would be a time before 1973, which is less likely than a time of day. */
+    private static final int EPOCH_DIGITS = 9;
+
+    private final Layout layout;
+    private final ReadHints hints;
+    private final Optional<DateOrder> order;
+    private final Optional<LocalDate> dateOfFile;
+    private final Optional<Unit> unit;
+    private final ZoneId zone;
+    private byte[] dateBytes = {};
+    private LocalDate date = LocalDate.EPOCH;
+    private byte[] zoneBytes = {};
+    private ZoneRules rules;
+    private String form = "";
+    private byte[] bytes = {};
+    private int at;
+    private int end;
+
+    TimeText(FileName file, Layout layout, ReadHints hints, Optional<DateOrder> order) {
+        this.layout = layout;
+        this.hints = hints;
+        this.order = order;
+        this.dateOfFile = hints.date().or(file::date);
+        this.unit = hints.timeUnit().or(layout.known()::timeUnit);
+        this.zone = hints.zone().orElse(layout.known().zone());
+        this.rules = zone.getRules();
+    }
+
+    /** @throws InvalidRow if the row has no valid time, or if it has two readings */
+    long read(Row row) {
+        try {
+            long nanos = parse(row);
+            if (nanos >= 0 && nanos < END) {
+                return nanos;
+            }
+            throw invalid(row, RecordVerdict.TIME_RANGE, "is not from 1970 to 2199");
+        } catch (ArithmeticException overflow) {
+            throw invalid(row, RecordVerdict.TIME_RANGE, "is not from 1970 to 2199");
+        } catch (DateTimeException | NumberFormatException wrong) {
+            throw invalid(row, RecordVerdict.TIME, "is not a time such as 2025-03-04T10:00:05Z or 1741082405");
+        }
+    }
+
+    /** Says how the last time was read. */
+    String form() {
+        return form.replace("ZONE", zone.getId());
+    }
+
+    private long parse(Row row) {
+        select(row, Role.TIME);
+        int digits = digitsAhead();
+        boolean number = digits > 0 && Digits.decimalsOf(bytes, at, end) >= 0;
+        if (number && (unit.isPresent() || !(isCompactDate(digits) || (layout.has(Role.DATE) && digits <= 6)))) {
+            return number(row, digits);
+        }
+        if (number ? digits <= 6 : digits <= 2 && at + digits < end && bytes[at + digits] == ':') {
+            LocalDate day = dateOfRow(row);
+            return inZone(row, day, timeOfDay());
+        }
+        readDate();
+        if (at == end && hints.zone().isEmpty()) {
+            form = "dates of the trading calendar";
+            return Duration.between(Instant.EPOCH, hints.calendar().bounds(date).start())
+                    .toNanos();
+        }
+        while (at < end && " TD-,_".indexOf(bytes[at]) >= 0) {
+            at++;
+        }
+        return inZone(row, date, at == end ? 0 : timeOfDay());
+    }
+
+    /** As a count since 1970, such a number would be before 1977 or after 2500. */
+    private boolean isCompactDate(int digits) {
+        return (digits == 8 || digits == 12 || digits == 14 || digits == 17)
+                && ((bytes[at] == '1' && bytes[at + 1] == '9') || (bytes[at] == '2' && bytes[at + 1] == '0'));
+    }
+
+    private long number(Row row, int digits) {
+        if (digits == 1 && rest().matches(".*[eE]\\+?\\d\\d?")) {
+            BigDecimal value = new BigDecimal(rest());
+            // A spreadsheet keeps six digits of a large number.
+            if (value.precision() <= 6) {
+                throw invalid(row, RecordVerdict.TIME, "has lost its seconds");
+            }
+            bytes = value.toPlainString().getBytes(StandardCharsets.US_ASCII);
+            at = 0;
+            end = bytes.length;
+        }
+        int length = digitsAhead();
+        if (length < EPOCH_DIGITS && unit.isEmpty()) {
+            throw invalid(
+                    row,
+                    RecordVerdict.AMBIGUOUS,
+                    "can count from 1970 or from midnight, choose with --time-unit," + " and add --date for midnight");
+        }
+        Unit used = unit.orElse(length <= 11 ? Unit.S : length <= 14 ? Unit.MS : length <= 17 ? Unit.US : Unit.NS);
+        long nanos = Math.multiplyExact(take(length), used.nanos) + fraction(used.nanos);
+        require(at == end);
+        if (nanos < DAY_SECONDS * SECOND && (dateOfFile.isPresent() || layout.has(Role.DATE))) {
+            LocalDate day = dateOfRow(row);
+            at = end;
+            return inZone(row, day, nanos);
+        }
+        form = used.word;
+        return nanos;
+    }
+
+    private LocalDate dateOfRow(Row row) {
+        if (!layout.has(Role.DATE)) {
+            return dateOfFile.orElseThrow(() -> invalid(row, RecordVerdict.TIME, "has no date, set it with --date"));
+        }
+        select(row, Role.DATE);
+        readDate();
+        select(row, Role.TIME);
+        return date;
+    }
+
+    private void readDate() {
+        int after = at + dateBytes.length;
+        boolean same = after > at
+                && after <= end
+                && !isDigit(after)
+                && Arrays.equals(dateBytes, 0, dateBytes.length, bytes, at, after);
+        if (!same) {
+            DateText.Found found = DateText.read(rest(), order).orElseThrow(() -> new DateTimeException("no date"));
+            date = found.date();
+            dateBytes = Arrays.copyOfRange(bytes, at, at + found.length());
+        }
+        at += dateBytes.length;
+    }
+
+    /** Reads 9:30, 09:30:05.123, 9:30 PM, 0930, 093005 or 093005123. */
+    private long timeOfDay() {
+        int digits = digitsAhead();
+        boolean compact = digits > 2;
+        long hour = take(!compact ? digits : digits == 3 || digits == 5 ? 1 : 2);
+        require(compact || skip(':'));
+        long minute = take(2);
+        long second = (compact ? isDigit(at) : skip(':')) ? take(2) : 0;
+        require(compact || !isDigit(at));
+        long nanos = fraction(SECOND);
+        skip(' ');
+        if (end - at >= 2 && (bytes[at + 1] | ' ') == 'm' && rest().matches("(?i)[ap]m( .*)?")) {
+            require(hour <= 12);
+            hour = hour % 12 + ((bytes[at] | ' ') == 'p' ? 12 : 0);
+            at += 2;
+        }
+        require(hour < 24 && minute < 60 && second < 60);
+        return ((hour * 60 + minute) * 60 + second) * SECOND + nanos;
+    }
+
+    /** Converts a local time by the zone that follows it, or by that of the file. */
+    private long inZone(Row row, LocalDate day, long nanoOfDay) {
+        if (!Arrays.equals(zoneBytes, 0, zoneBytes.length, bytes, at, end)) {
+            rules = (at == end ? zone : zoneOf(rest().strip())).getRules();
+            zoneBytes = Arrays.copyOfRange(bytes, at, end);
+        }
+        form = at == end ? "local times in ZONE (--zone)" : "times with a zone";
+        LocalDateTime local = day.atTime(LocalTime.ofNanoOfDay(nanoOfDay));
+        List<ZoneOffset> offsets = rules.getValidOffsets(local);
+        if (offsets.size() != 1) {
+            throw offsets.isEmpty()
+                    ? invalid(row, RecordVerdict.TIME, "does not exist, since the clocks were put forward")
+                    : invalid(
+                            row,
+                            RecordVerdict.AMBIGUOUS,
+                            "can be " + local.toInstant(offsets.getFirst()) + " or "
+                                    + local.toInstant(offsets.getLast()) + ", since the clocks were put back");
+        }
+        return Math.multiplyExact(local.toEpochSecond(offsets.getFirst()), SECOND) + nanoOfDay % SECOND;
+    }
+
+    private static ZoneId zoneOf(String text) {
+        return ZoneId.of(text, Map.of("EST", "-05:00", "EDT", "-04:00", "ET", "America/New_York", "CEST", "+02:00"));
+    }
+
+    /** Reads the decimals of a unit, if there are any. */
+    private long fraction(long nanosOfUnit) {
+        if (!skip('.')) {
+            skip(',');
+        }
+        long nanos = 0;
+        for (long place = nanosOfUnit / 10; isDigit(at); place /= 10) {
+            nanos += place * (bytes[at++] - '0');
+        }
+        return nanos;
+    }
+
+    private long take(int digits) {
+        require(digits > 0);
+        long value = 0;
+        for (int count = 0; count < digits; count++) {
+            require(isDigit(at));
+            value = Math.multiplyExact(value, 10) + (bytes[at++] - '0');
+        }
+        return value;
+    }
+
+    private void select(Row row, Role role) {
+        bytes = row.bytes();
+        at = row.from(layout.column(role));
+        end = row.to(layout.column(role));
+    }
+
+    private int digitsAhead() {
+        int count = 0;
+        while (isDigit(at + count)) {
+            count++;
+        }
+        return count;
+    }
+
+    private boolean isDigit(int index) {
+        return index < end && bytes[index] >= '0' && bytes[index] <= '9';
+    }
+
+    private boolean skip(char character) {
+        boolean found = at < end && bytes[at] == character;
+        at += found ? 1 : 0;
+        return found;
+    }
+
+    private String rest() {
+        return new String(bytes, at, end - at, StandardCharsets.ISO_8859_1);
+    }
+
+    private static void require(boolean valid) {
+        if (!valid) {
+            throw new DateTimeException("no time");
+        }
+    }
+
+    private InvalidRow invalid(Row row, RecordVerdict verdict, String problem) {
+        String text = row.text(layout.column(Role.DATE)) + " " + row.text(layout.column(Role.TIME));
+        return new InvalidRow(verdict, "'" + text.strip() + "' " + problem);
+    }
+}

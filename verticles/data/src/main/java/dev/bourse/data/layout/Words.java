@@ -1,0 +1,167 @@
+package dev.bourse.data.layout;
+
+import dev.bourse.data.format.Digits;
+import dev.bourse.data.format.SaleConditions;
+import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.shared.message.TickFlags;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/** Reads the columns of a row that have words and codes: kind, side, conditions, corrections and the id. */
+final class Words {
+    /** The kind of a row about orders. */
+    static final int BOOK = -1;
+
+    /** The kind of a row about the connection or the venue. */
+    static final int REFERENCE = -2;
+
+    private static final long FNV_BASIS = 0xcbf29ce484222325L;
+    private static final long FNV_PRIME = 0x100000001b3L;
+
+    private final Layout layout;
+    private final Consumer<String> notes;
+
+    Words(Layout layout, Consumer<String> notes) {
+        this.layout = layout;
+        this.notes = notes;
+    }
+
+    /** {@link TickFlags}, {@link #BOOK} or {@link #REFERENCE}. Some venues put the side or the order type here. */
+    int kind(Row row) {
+        return switch (word(row, Role.KIND)) {
+            case "",
+                    "trade",
+                    "t",
+                    "aggtrade",
+                    "match",
+                    "last_match",
+                    "last",
+                    "quote",
+                    "q",
+                    "ticker",
+                    "new",
+                    "limit",
+                    "market" -> TickFlags.TRADE;
+            case "buy" -> TickFlags.BUY;
+            case "sell" -> TickFlags.SELL;
+            case "bid" -> TickFlags.BID;
+            case "ask", "offer" -> TickFlags.ASK;
+            case "cancel", "cancelled", "canceled", "bust", "break" -> TickFlags.CANCEL;
+            case "split" -> TickFlags.SPLIT;
+            case "depthupdate", "l2update", "received", "open", "done", "change" -> BOOK;
+            case "heartbeat", "subscriptions", "subscribe", "status" -> REFERENCE;
+            case "a", "c", "m", "r", "f", "n" -> {
+                // Databento's actions on orders. Other vendors mean other things with these letters.
+                if (row.names().contains("ts_recv")) {
+                    yield BOOK;
+                }
+                throw unknown(row, Role.KIND, "trade, quote, bid, ask, cancel and split");
+            }
+            default -> throw unknown(row, Role.KIND, "trade, quote, bid, ask, cancel and split");
+        };
+    }
+
+    /** The {@link TickFlags} of the aggressor and of the sale conditions. */
+    int flags(Row row) {
+        int taker = side(row, Role.SIDE);
+        int maker = taker == 0 ? side(row, Role.MAKER_SIDE) : 0;
+        return (maker == 0 ? taker : maker ^ (TickFlags.BUY | TickFlags.SELL)) | conditions(row);
+    }
+
+    /** Whether the row is a trade that was cancelled, or the tape's record of a cancellation or correction. */
+    boolean isBroken(Row row) {
+        return isSet(row, Role.CANCELLED)
+                || switch (word(row, Role.CORRECTION)) {
+                    case "", "0", "00", "1", "01" -> false;
+                    case "7", "07", "8", "08", "10", "11", "12" -> true;
+                    default -> throw unknown(row, Role.CORRECTION, "0, 1, 7, 8, 10, 11 and 12");
+                };
+    }
+
+    boolean isSet(Row row, Role role) {
+        return switch (word(row, role)) {
+            case "", "0", "false", "f", "no", "n" -> false;
+            case "1", "true", "t", "yes", "y" -> true;
+            default -> throw unknown(row, role, "true and false");
+        };
+    }
+
+    /** See {@link FileTick#id}. Vendors write 0 or a word for null if a trade has no id. */
+    long id(Row row) {
+        int column = layout.column(Role.ID);
+        if (isNull(row, column)) {
+            return FileTick.NO_ID;
+        }
+        long number = Digits.signed(row.bytes(), row.from(column), row.to(column), 0);
+        if (!Digits.isFault(number)) {
+            return Math.max(number, FileTick.NO_ID);
+        }
+        long hash = FNV_BASIS;
+        for (int index = row.from(column); index < row.to(column); index++) {
+            hash = (hash ^ row.bytes()[index]) * FNV_PRIME;
+        }
+        return hash | Long.MIN_VALUE;
+    }
+
+    /** Whether a cell is empty, or has a word that programs write for no value. */
+    static boolean isNull(Row row, int column) {
+        return !row.has(column)
+                || ((row.bytes()[row.from(column)] | ' ') == 'n'
+                        && row.text(column).matches("(?i)nan|null|none|n/?a"));
+    }
+
+    private int side(Row row, Role role) {
+        return switch (word(row, role)) {
+            case "buy", "b", "bid", "buyer", "1", "true" -> TickFlags.BUY;
+            case "sell", "s", "ask", "a", "seller", "-1", "2", "false" -> TickFlags.SELL;
+            case "", "unknown", "none", "n", "-" -> 0;
+            case "0" -> role == Role.MAKER_SIDE ? TickFlags.SELL : 0;
+            default -> throw unknown(row, role, "buy and sell");
+        };
+    }
+
+    private int conditions(Row row) {
+        String mask = word(row, Role.CONDITION_MASK);
+        if (!mask.isEmpty()) {
+            try {
+                return SaleConditions.ofMask(Integer.parseUnsignedInt(mask, 16));
+            } catch (NumberFormatException invalid) {
+                throw unknown(row, Role.CONDITION_MASK, "hexadecimal numbers");
+            }
+        }
+        int column = layout.column(Role.CONDITIONS);
+        if (isNull(row, column)) {
+            return 0;
+        }
+        if (!areLettersOfTheTape(row.bytes(), row.from(column), row.to(column))) {
+            notes.accept("conditions that are numbers or words are not applied, only the letters of the US tape");
+            return 0;
+        }
+        return SaleConditions.flags(row.bytes(), row.from(column), row.to(column));
+    }
+
+    /** The tape has up to four codes for a trade. Digits alone are more likely the numbers of a vendor. */
+    private static boolean areLettersOfTheTape(byte[] bytes, int from, int to) {
+        int letters = 0;
+        int codes = 0;
+        for (int index = from; index < to; index++) {
+            if (Character.isLowerCase(bytes[index])) {
+                return false;
+            }
+            letters += bytes[index] >= '@' && bytes[index] <= 'Z' ? 1 : 0;
+            codes += Character.isLetterOrDigit(bytes[index]) ? 1 : 0;
+        }
+        return codes == 0 || (letters > 0 && codes <= 4);
+    }
+
+    private String word(Row row, Role role) {
+        return layout.has(role) ? row.text(layout.column(role)).toLowerCase(Locale.ROOT) : "";
+    }
+
+    private InvalidRow unknown(Row row, Role role, String allowed) {
+        return new InvalidRow(
+                RecordVerdict.UNKNOWN_MESSAGE,
+                role + ": '" + row.text(layout.column(role)) + "' is not allowed; allowed are " + allowed
+                        + ". Ignore the column with --columns " + role + "=");
+    }
+}
