@@ -2,15 +2,6 @@ import { decimal, tradesOf } from './book.mjs';
 
 /** REST answers of the fake server, in the shapes of the contract: times are microseconds. */
 
-const PERIODS = new Map([
-    [60, '1m'],
-    [300, '5m'],
-    [3_600, '1h'],
-    [86_400, '1d'],
-    [604_800, '1w'],
-    [2_592_000, '1mo'],
-]);
-
 /** @typedef {import('./market.mjs').FakeMarket} FakeMarket */
 /** @typedef {import('./market.mjs').Instrument} Instrument */
 /** @typedef {import('./market.mjs').Signal} Signal */
@@ -33,7 +24,7 @@ export function restAnswer(market, url) {
         return { status: 200, body: stateOf(market, instrument) };
     }
     if (kind === 'candles') {
-        return { status: 200, body: barsOf(market, instrument, Number(url.searchParams.get('resolution')), limit) };
+        return { status: 200, body: barsOf(market, instrument, url.searchParams.get('period') ?? '1m', limit) };
     }
     return problem(404, 'unknown-path', url.pathname);
 }
@@ -109,10 +100,9 @@ function stateOf(market, one) {
     };
 }
 
-/** @param {FakeMarket} market @param {Instrument} one @param {number} resolution @param {number} limit */
-function barsOf(market, one, resolution, limit) {
+/** @param {FakeMarket} market @param {Instrument} one @param {string} period @param {number} limit */
+function barsOf(market, one, period, limit) {
     const price = (/** @type {number} */ value) => decimal(value, one.priceDecimals);
-    const period = PERIODS.get(resolution) ?? '1m';
     const candles = market.bars(one, period, limit).map(([start, open, high, low, close, volume, trades]) => ({
         start: start * 1_000,
         open: price(open),
@@ -122,7 +112,7 @@ function barsOf(market, one, resolution, limit) {
         volume: decimal(volume, one.sizeDecimals),
         trades,
     }));
-    return { symbol: one.symbol, resolution, candles };
+    return { symbol: one.symbol, period, candles };
 }
 
 /** An averaged price has four decimals more than a traded one. @param {number} value @param {Instrument} one */

@@ -47,7 +47,7 @@ export class Session {
         }
         const before = this.view;
         this.view = view;
-        if (before?.chart?.symbol !== view.chart?.symbol || before?.chart?.period !== view.chart?.period) {
+        if (JSON.stringify(before?.chart) !== JSON.stringify(view.chart)) {
             this.isChartDirty = this.isChartWhole = view.chart !== null;
         }
         const rows = JSON.stringify([view.rows.search, view.rows.sort, view.rows.descending]);
@@ -166,7 +166,11 @@ export class Session {
         }
         const bars = this.market.bars(instrument, chart.period, this.isChartWhole ? 300 : 2);
         const { priceDecimals, sizeDecimals } = instrument;
-        frame.chart = { ...chart, priceDecimals, sizeDecimals, bars };
+        /** @type {string[]} */
+        const names = chart.indicators?.split(',') ?? [];
+        const indicators = names.map((name) => ({ name, unit: 'percent', columns: [name] }));
+        const withValues = bars.map((bar) => [...bar, 0, 0, null, ...names.map(() => 50)]);
+        frame.chart = { ...chart, indicators, priceDecimals, sizeDecimals, bars: withValues };
         this.isChartDirty = this.isChartWhole = false;
     }
 

@@ -1,18 +1,21 @@
-import { Bourse, pathOf, type Candle, type Trade } from '../../clients/typescript/src/bourse.ts';
-import type { BarTuple, Period, SignalPart } from './frame/wire.ts';
+import { Bourse, pathOf, type Trade } from '../../clients/typescript/src/bourse.ts';
+import type { BarTuple, IndicatorPart, Period, SignalPart } from './frame/wire.ts';
 import { decimalsOf, parseDecimal } from './format/number.ts';
 
 /* Requests of the REST API. Prices and sizes are decimal texts. Unknown values are absent. */
 
-/** The length of a candle in seconds. */
-const SECONDS: Readonly<Record<Period, number>> = {
-  '1m': 60,
-  '5m': 300,
-  '1h': 3_600,
-  '1d': 86_400,
-  '1w': 604_800,
-  '1mo': 2_592_000,
-};
+type CandleNumber = 'open' | 'high' | 'low' | 'close' | 'volume' | 'buyVolume' | 'sellVolume' | 'vwap';
+
+interface AnalysisCandle extends Readonly<Partial<Record<CandleNumber, string>>> {
+  readonly start: number;
+  readonly trades: number;
+  readonly indicators?: Readonly<Record<string, string>>;
+}
+
+interface BarDecimals {
+  readonly price: number;
+  readonly size: number;
+}
 
 export interface SessionState {
   readonly start?: number;
@@ -90,9 +93,18 @@ export async function fetchSignals(limit: number, symbol?: string): Promise<read
 }
 
 /** Returns up to `limit` bars in the form of frames. */
-export async function fetchBars(symbol: string, period: Period, limit: number): Promise<readonly BarTuple[]> {
-  const path = pathOf(`v1/analysis/candles/${encodeURIComponent(symbol)}`, { resolution: SECONDS[period], limit });
-  return (await server.call<{ candles: readonly Candle[] }>('GET', path)).candles.map(asBarTuple);
+export async function fetchBars(
+  symbol: string,
+  period: Period,
+  limit: number,
+  decimals: BarDecimals,
+  indicators: readonly IndicatorPart[],
+): Promise<readonly BarTuple[]> {
+  const names = indicators.map(({ name }) => name).join();
+  const query = { period, limit, ...(names !== '' && { indicators: names }) };
+  const path = pathOf(`v1/analysis/candles/${encodeURIComponent(symbol)}`, query);
+  const { candles } = await server.call<{ candles: readonly AnalysisCandle[] }>('GET', path);
+  return candles.filter(({ open }) => open !== undefined).map((candle) => asBarTuple(candle, decimals, indicators));
 }
 
 /** Returns the newest trades of the exchange, oldest first. */
@@ -108,13 +120,17 @@ export function asSignalPart(signal: RestSignal): SignalPart {
   return price === undefined ? rest : { ...rest, price, priceDecimals };
 }
 
-function asBarTuple({ start, open, high, low, close, volume, trades }: Candle): BarTuple {
-  return [millis(start), scaled(open), scaled(high), scaled(low), scaled(close), scaled(volume), trades];
-}
-
-/** Converts a decimal text to a scaled integer. All prices of an instrument have the same number of decimals. */
-function scaled(text: string): number {
-  return parseDecimal(text, decimalsOf(text)) ?? Number.NaN;
+function asBarTuple(candle: AnalysisCandle, decimals: BarDecimals, indicators: readonly IndicatorPart[]): BarTuple {
+  const price = (text = '0'): number => Math.round(Number(`${text}e${decimals.price}`));
+  const size = (text = '0'): number => Math.round(Number(`${text}e${decimals.size}`));
+  const plain = (text: string | undefined): number | null => (text === undefined ? null : Number(text));
+  // A running total of volume starts at another bar than in the frames, so it would not meet their line.
+  const values = indicators.flatMap(({ unit, columns }) =>
+    columns.map((column) => (unit === 'volume' ? null : plain(candle.indicators?.[column]))),
+  );
+  const prices = [price(candle.open), price(candle.high), price(candle.low), price(candle.close)] as const;
+  const sides = [size(candle.buyVolume), size(candle.sellVolume)] as const;
+  return [candle.start / 1_000, ...prices, size(candle.volume), candle.trades, ...sides, plain(candle.vwap), ...values];
 }
 
 /** Converts microseconds of the API to milliseconds. */

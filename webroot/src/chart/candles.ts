@@ -16,9 +16,11 @@ import {
 import { formatScaled, scale } from '../format/number.ts';
 import { dateOf } from '../format/time.ts';
 import type { BarChange, BarSeries } from '../frame/bars.ts';
-import { isIntraday, type BarTuple, type Period } from '../frame/wire.ts';
+import type { BarTuple, IndicatorPart, Period } from '../frame/wire.ts';
 import { readColours, type ChartColours } from './colours.ts';
+import { IndicatorSeries } from './indicator-series.ts';
 import type { Mark } from './markers.ts';
+import { hasSeconds, isIntraday } from './period.ts';
 
 /** With more changed bars, it is faster to draw all of them again. */
 const MOST_UPDATES = 20;
@@ -38,6 +40,7 @@ export class CandleChart {
   private readonly candles: ISeriesApi<'Candlestick'>;
   private readonly volumes: ISeriesApi<'Histogram'>;
   private readonly marks: ISeriesMarkersPluginApi<unknown>;
+  private readonly indicators: IndicatorSeries;
   private colours: ChartColours;
   private price = 1;
   private size = 1;
@@ -63,6 +66,7 @@ export class CandleChart {
       priceFormat: { type: 'volume' },
     });
     this.volumes.priceScale().applyOptions({ scaleMargins: { top: 0.82, bottom: 0 } });
+    this.indicators = new IndicatorSeries(this.chart, (start) => this.timeOf(start));
     this.marks = createSeriesMarkers(this.candles, []) as ISeriesMarkersPluginApi<unknown>;
     this.chart.subscribeCrosshairMove((event) => pointed(event.time === undefined ? undefined : Number(event.time)));
     this.chart.timeScale().subscribeVisibleLogicalRangeChange((range) => {
@@ -73,7 +77,7 @@ export class CandleChart {
   }
 
   /** Clears the chart for another instrument or period. */
-  show(period: Period, priceDecimals: number, sizeDecimals: number): void {
+  show(period: Period, priceDecimals: number, sizeDecimals: number, indicators: readonly IndicatorPart[]): void {
     this.price = scale(priceDecimals);
     this.size = scale(sizeDecimals);
     const decimals = priceDecimals;
@@ -85,7 +89,8 @@ export class CandleChart {
       },
     });
     this.hasDates = !isIntraday(period);
-    this.chart.applyOptions({ timeScale: { timeVisible: !this.hasDates, secondsVisible: false } });
+    this.chart.applyOptions({ timeScale: { timeVisible: !this.hasDates, secondsVisible: hasSeconds(period) } });
+    this.indicators.show(indicators, priceDecimals, this.colours);
     this.clear();
   }
 
@@ -99,14 +104,17 @@ export class CandleChart {
     if (change.kind === 'all' || change.indexes.length > MOST_UPDATES) {
       this.candles.setData(series.all().map((bar) => this.candleOf(bar)));
       this.volumes.setData(series.all().map((bar) => this.volumeOf(bar)));
+      this.indicators.draw(series.all());
       return;
     }
     const newest = series.length - 1;
     for (const index of change.indexes) {
       const bar = series.at(index) as BarTuple;
       // A late tick changes an older bar. The chart needs a flag for that.
-      this.candles.update(this.candleOf(bar), index < newest && this.isDrawn(bar, series));
-      this.volumes.update(this.volumeOf(bar), index < newest && this.isDrawn(bar, series));
+      const isOlder = index < newest && this.isDrawn(bar, series);
+      this.candles.update(this.candleOf(bar), isOlder);
+      this.volumes.update(this.volumeOf(bar), isOlder);
+      this.indicators.update(bar, isOlder);
     }
   }
 
@@ -125,6 +133,7 @@ export class CandleChart {
   /** Reads the colours of the theme again. The candles change when they are drawn again. */
   recolour(series: BarSeries): void {
     this.colours = readColours(this.host);
+    this.indicators.recolour(this.colours);
     this.chart.applyOptions(layoutOf(this.colours));
     this.candles.applyOptions(candleOptionsOf(this.colours));
     this.volumes.setData(series.all().map((bar) => this.volumeOf(bar)));
@@ -132,7 +141,7 @@ export class CandleChart {
 
   /** Position of a bar on the time axis: its start, or its date for bars of a day and longer. */
   timeOf(start: number): UTCTimestamp {
-    return Math.floor((this.hasDates ? dateOf(start) : start) / 1000) as UTCTimestamp;
+    return ((this.hasDates ? dateOf(start) : start) / 1000) as UTCTimestamp;
   }
 
   private isDrawn(bar: BarTuple, series: BarSeries): boolean {
@@ -177,6 +186,7 @@ function layoutOf(colours: ChartColours) {
       textColor: colours.text,
       fontFamily: getComputedStyle(document.body).fontFamily,
       fontSize: 11,
+      panes: { separatorColor: colours.line },
       // The notice is in the help dialog. The logo would need an inline style sheet.
       attributionLogo: false,
     },

@@ -1,12 +1,14 @@
 import { formatPercent, formatScaled, formatSigned, wayOf } from '../format/number.ts';
 import { BarSeries } from '../frame/bars.ts';
-import type { BarTuple, ChartPart, Period, SignalPart, View } from '../frame/wire.ts';
+import type { BarTuple, ChartPart, IndicatorPart, Period, SignalPart, View } from '../frame/wire.ts';
 import { fetchBars } from '../rest.ts';
 import { byId, setText } from '../shell/dom.ts';
 import { Segments } from '../shell/segments.ts';
 import type { CandleChart } from './candles.ts';
+import { IndicatorBar } from './indicator-bar.ts';
 import { Legend } from './legend.ts';
 import { marksOf } from './markers.ts';
+import { parsePeriod } from './period.ts';
 
 const MOST_BARS = 5_000;
 
@@ -17,13 +19,15 @@ export interface ChartListener {
   signals(): readonly SignalPart[];
 }
 
-/** The candles of the selected instrument, with header, legend and periods. */
+/** The candles of the selected instrument, with header, legend, periods and indicators. */
 export class ChartPanel {
   private readonly series = new BarSeries();
   symbol: string | undefined;
 
   private candles: CandleChart | undefined;
   private decimals = { price: 0, size: 0 };
+  private indicators: readonly IndicatorPart[] = [];
+  private error: string | undefined;
   private sessionOpen: number | undefined;
   private pointedAt: number | undefined;
   /** Instrument and period of the bars in `series`. Until new bars arrive, these are the previous ones. */
@@ -38,9 +42,12 @@ export class ChartPanel {
   private isFirstDraw = true;
   private readonly host = byId('candles');
   private readonly legend = new Legend();
-  private readonly periods = new Segments<Period>('periods', '1m', () => this.restart());
+  private readonly periods = new Segments<Period>('periods', '1m', () => this.periodChanged());
+  private readonly otherPeriod = byId<HTMLInputElement>('other-period');
+  private readonly indicatorBar = new IndicatorBar(() => this.restart());
 
   constructor(private readonly listener: ChartListener) {
+    this.otherPeriod.addEventListener('change', () => this.periodTyped());
     // The chart library is the largest part of the page, so it loads separately.
     import('./candles.ts')
       .then(({ CandleChart }) => {
@@ -59,7 +66,9 @@ export class ChartPanel {
   }
 
   wanted(): View['chart'] {
-    return this.symbol === undefined || this.isRefused ? null : { symbol: this.symbol, period: this.period };
+    const { symbol, period } = this;
+    const indicators = this.indicatorBar.selected;
+    return symbol === undefined || this.isRefused ? null : { symbol, period, ...(indicators !== '' && { indicators }) };
   }
 
   choose(symbol: string): void {
@@ -83,6 +92,18 @@ export class ChartPanel {
     this.periods.step(by);
   }
 
+  private periodTyped(): void {
+    const period = parsePeriod(this.otherPeriod.value.trim() || this.period);
+    this.otherPeriod.setCustomValidity(period === undefined ? 'Enter a period such as 15m, 4h or 500t.' : '');
+    this.otherPeriod.reportValidity();
+    this.setPeriod(period ?? this.period);
+  }
+
+  private periodChanged(): void {
+    this.otherPeriod.value = byId('periods').querySelector('[aria-checked=true]') === null ? this.period : '';
+    this.restart();
+  }
+
   /** Called after a reconnection. */
   reconnected(): void {
     this.isFresh = true;
@@ -100,16 +121,20 @@ export class ChartPanel {
   }
 
   apply(part: ChartPart): void {
-    if (part.symbol !== this.symbol || part.period !== this.period) {
+    if (keyOf(part.symbol, part.period, part.indicators.map(({ name }) => name).join()) !== this.key) {
       return; // Sent before the server received the new view.
     }
+    this.error = part.error;
+    this.isFresh ||= part.replace === true;
     // The first bars of an instrument can arrive after an empty answer.
     if (this.isFresh || this.held !== this.key || this.series.length === 0 || this.hasHoleBefore(part)) {
-      this.isFirstDraw ||= this.held !== this.key;
+      const { priceDecimals: price = 0, sizeDecimals: size = 0 } = part;
+      this.isFirstDraw ||= this.held !== this.key || price !== this.decimals.price || size !== this.decimals.size;
       this.isFresh = false;
       this.held = this.key;
       this.series.clear();
-      this.decimals = { price: part.priceDecimals, size: part.sizeDecimals };
+      this.decimals = { price, size };
+      this.indicators = part.indicators;
       this.series.merge(part.bars);
       this.drawAll();
     } else {
@@ -148,6 +173,7 @@ export class ChartPanel {
   }
 
   private restart(): void {
+    this.error = undefined;
     this.isRefused = false;
     this.isOlderAsked = false;
     this.pointedAt = undefined;
@@ -158,7 +184,7 @@ export class ChartPanel {
   }
 
   private get key(): string {
-    return `${this.symbol}/${this.period}`;
+    return keyOf(this.symbol, this.period, this.indicatorBar.selected);
   }
 
   /** Bars of the selected instrument and period, or none while those of the previous ones are stored. */
@@ -177,6 +203,9 @@ export class ChartPanel {
     if (this.isBroken) {
       return 'The chart could not be loaded. Reload the page.';
     }
+    if (this.error !== undefined) {
+      return this.error;
+    }
     return this.symbol === undefined ? 'Select an instrument to see its candles.' : `No candles of ${this.symbol} yet.`;
   }
 
@@ -186,7 +215,7 @@ export class ChartPanel {
       return;
     }
     if (this.isFirstDraw) {
-      this.candles.show(this.period, this.decimals.price, this.decimals.size);
+      this.candles.show(this.period, this.decimals.price, this.decimals.size, this.indicators);
     }
     this.candles.draw({ kind: 'all' }, this.series);
     if (this.isFirstDraw) {
@@ -209,15 +238,15 @@ export class ChartPanel {
   }
 
   private async fetchOlder(): Promise<void> {
-    if (this.isOlderAsked || this.symbol === undefined) {
+    if (this.isOlderAsked || this.symbol === undefined || this.bars.length === 0) {
       return;
     }
     this.isOlderAsked = true;
-    const { symbol, period } = this;
+    const { symbol, period, key, decimals, indicators } = this;
     try {
-      const bars = await fetchBars(symbol, period, MOST_BARS);
+      const bars = await fetchBars(symbol, period, MOST_BARS, decimals, indicators);
       const oldest = this.series.at(0)?.[0] ?? Infinity;
-      if (symbol === this.symbol && period === this.period && this.held === this.key) {
+      if (key === this.key && key === this.held && decimals === this.decimals) {
         // Bars from frames are newer than those from REST.
         this.series.merge(bars.filter((bar) => bar[0] < oldest));
         this.drawAll();
@@ -249,7 +278,9 @@ export class ChartPanel {
   }
 
   private showLegend(): void {
-    this.legend.show(this.pointedBar() ?? this.bars.at(-1), this.period, this.decimals.price, this.decimals.size);
+    const bar = this.pointedBar() ?? this.bars.at(-1);
+    this.indicatorBar.show(this.indicators, bar, this.decimals.price);
+    this.legend.show(bar, this.period, this.decimals.price, this.decimals.size);
   }
 
   private pointedBar(): BarTuple | undefined {
@@ -257,4 +288,8 @@ export class ChartPanel {
       ? undefined
       : this.bars.find((bar) => this.candles?.timeOf(bar[0]) === this.pointedAt);
   }
+}
+
+function keyOf(symbol: string | undefined, period: Period, indicators: string): string {
+  return `${symbol}/${period}/${indicators}`;
 }

@@ -1,3 +1,5 @@
+import { LINE_COLOURS } from './lines.ts';
+
 /** Colours of the chart. It draws on a canvas, which cannot use the style sheet. */
 export interface ChartColours {
   readonly background: string;
@@ -11,6 +13,7 @@ export interface ChartColours {
   readonly downVolume: string;
   readonly label: string;
   readonly price: string;
+  readonly lines: readonly string[];
 }
 
 /** Reads the colours of the current theme from the style sheet. */
@@ -34,6 +37,7 @@ export function readColours(host: HTMLElement): ChartColours {
     downVolume: read('down-volume'),
     label: read('label'),
     price: read('accent-fill'),
+    lines: Array.from({ length: LINE_COLOURS }, (_, index) => read(`line-${index}`)),
   };
   probe.remove();
   return colours;

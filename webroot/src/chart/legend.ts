@@ -1,7 +1,8 @@
-import { formatCompact, formatScaled } from '../format/number.ts';
-import { dateOf, formatDate, formatMinute } from '../format/time.ts';
-import { isIntraday, type BarTuple, type Period } from '../frame/wire.ts';
+import { formatCompact, formatPlain, formatScaled } from '../format/number.ts';
+import { dateOf, formatClock, formatDate, formatMinute } from '../format/time.ts';
+import type { BarTuple, Period } from '../frame/wire.ts';
 import { byId, setText } from '../shell/dom.ts';
+import { hasSeconds, isIntraday } from './period.ts';
 
 /** The values of the bar under the crosshair, or of the newest bar. */
 export class Legend {
@@ -13,10 +14,18 @@ export class Legend {
     if (bar === undefined) {
       return;
     }
-    const [start, open, high, low, close, volume] = bar;
+    const [start, open, high, low, close, volume, , bought = 0, sold = 0, vwap] = bar;
     const prices = [open, high, low, close].map((price) => formatScaled(price, priceDecimals));
-    const time = isIntraday(period) ? formatMinute(start) : formatDate(dateOf(start));
-    const texts = [time, ...prices, formatCompact(volume, sizeDecimals)];
+    const volumes = [volume, bought, sold].map((size) => formatCompact(size, sizeDecimals));
+    const texts = [timeText(start, period), ...prices, formatPlain(vwap, priceDecimals), ...volumes];
+    byId('legend-sides').hidden = bought + sold === 0;
     this.cells.forEach((cell, index) => setText(cell, texts[index] ?? ''));
   }
+}
+
+function timeText(start: number, period: Period): string {
+  if (hasSeconds(period)) {
+    return `${formatDate(start)} ${formatClock(start)}`;
+  }
+  return isIntraday(period) ? formatMinute(start) : formatDate(dateOf(start));
 }

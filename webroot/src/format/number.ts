@@ -52,6 +52,11 @@ export function formatAligned(value: number, decimals: number, most: number): st
   return text + (decimals === 0 ? PUNCTUATION_SPACE : '') + FIGURE_SPACE.repeat(most - decimals);
 }
 
+/** As {@link formatScaled} for a number that is not scaled. An unknown one is a dash. */
+export function formatPlain(value: number | null | undefined, decimals: number): string {
+  return typeof value === 'number' ? formatScaled(Math.round(value * scale(decimals)), decimals) : '–';
+}
+
 /** As {@link formatScaled}, with a sign unless the value is zero. */
 export function formatSigned(value: number, decimals: number): string {
   return value > 0 ? `+${formatScaled(value, decimals)}` : formatScaled(value, decimals);

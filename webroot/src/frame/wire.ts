@@ -3,13 +3,8 @@
  * 1970 UTC.
  */
 
-export const PERIODS = ['1m', '5m', '1h', '1d', '1w', '1mo'] as const;
-export type Period = (typeof PERIODS)[number];
-
-/** Returns whether bars are shorter than a day. Longer ones have a date and no time. */
-export function isIntraday(period: Period): boolean {
-  return period === '1m' || period === '5m' || period === '1h';
-}
+/** The size of a bar, such as `5m` or `500t`. */
+export type Period = string;
 
 export const SORTS = ['symbol', 'last', 'change', 'volume', 'time'] as const;
 export type Sort = (typeof SORTS)[number];
@@ -28,7 +23,7 @@ export interface View {
     readonly offset: number;
     readonly limit: number;
   };
-  readonly chart: { readonly symbol: string; readonly period: Period } | null;
+  readonly chart: { readonly symbol: string; readonly period: Period; readonly indicators?: string } | null;
   readonly signals: boolean;
 }
 
@@ -48,6 +43,7 @@ export type RowTuple = readonly [
   signal: string | null,
 ];
 
+/** Prices and volumes are scaled integers. VWAP and indicators are plain numbers, null if unknown. */
 export type BarTuple = readonly [
   start: number,
   open: number,
@@ -56,13 +52,31 @@ export type BarTuple = readonly [
   close: number,
   volume: number,
   trades: number,
+  buyVolume?: number,
+  sellVolume?: number,
+  vwap?: number | null,
+  ...indicators: (number | null)[],
 ];
+
+/** Index of the first value of an indicator in a bar. */
+export const FIRST_INDICATOR = 10;
+
+export interface IndicatorPart {
+  readonly name: string;
+  readonly unit: 'price' | 'distance' | 'percent' | 'volume';
+  readonly columns: readonly string[];
+}
 
 export interface ChartPart {
   readonly symbol: string;
   readonly period: Period;
-  readonly priceDecimals: number;
-  readonly sizeDecimals: number;
+  readonly indicators: readonly IndicatorPart[];
+  /** The reason why there are no bars of this period. */
+  readonly error?: string;
+  /** Earlier bars are no longer valid, as after a split. */
+  readonly replace?: boolean;
+  readonly priceDecimals?: number;
+  readonly sizeDecimals?: number;
   readonly bars: readonly BarTuple[];
 }
 

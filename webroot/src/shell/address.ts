@@ -1,4 +1,5 @@
-import { PERIODS, type Period } from '../frame/wire.ts';
+import { parsePeriod } from '../chart/period.ts';
+import type { Period } from '../frame/wire.ts';
 
 /** Instrument and period in the address of the page, such as `#AAPL/5m`. Both are optional. */
 export interface Address {
@@ -10,7 +11,7 @@ export function parseAddress(hash: string): Address {
   const [symbol, period] = hash.replace(/^#/, '').split('/').map(decoded);
   return {
     symbol: symbol === '' ? undefined : symbol,
-    period: PERIODS.find((known) => known === period),
+    period: parsePeriod(period ?? ''),
   };
 }
 

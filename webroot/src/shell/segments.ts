@@ -40,10 +40,11 @@ export class Segments<V extends string> {
   }
 
   private show(): void {
+    const tabStop = this.buttons.find((button) => button.value === this.value) ?? this.buttons[0];
     for (const button of this.buttons) {
       const isChecked = button.value === this.value;
       button.setAttribute('aria-checked', String(isChecked));
-      button.tabIndex = isChecked ? 0 : -1;
+      button.tabIndex = button === tabStop ? 0 : -1;
     }
   }
 

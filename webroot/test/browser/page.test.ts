@@ -65,6 +65,18 @@ describe('the page in Chromium', { skip: SKIP }, () => {
     await page.close();
   });
 
+  it('adds, changes and removes an indicator', async () => {
+    const page = await scene.open();
+    await page.getByTestId('add-indicator').selectOption('RSI');
+    await page.getByLabel('Parameter 1 of RSI').fill('7');
+    await page.keyboard.press('Enter');
+    await page.getByTitle('rsi:7').getByText('50.00').waitFor();
+
+    await page.getByLabel('Remove RSI').click();
+    assert.equal(await page.getByTestId('indicators').textContent(), '');
+    await page.close();
+  });
+
   it('opens the instrument and period of its address', async () => {
     const page = await scene.open(undefined, '#NVDA/1h');
     await page.waitForFunction(() => window.bourse.bars >= 300);

@@ -7,7 +7,7 @@ describe("the page's address", () => {
     assert.deepEqual(parseAddress('#AAPL/5m'), { symbol: 'AAPL', period: '5m' });
     assert.deepEqual(parseAddress('#AAPL'), { symbol: 'AAPL', period: undefined });
     assert.deepEqual(parseAddress(''), { symbol: undefined, period: undefined });
-    assert.deepEqual(parseAddress('#AAPL/7m'), { symbol: 'AAPL', period: undefined });
+    assert.deepEqual(parseAddress('#AAPL/7x'), { symbol: 'AAPL', period: undefined });
   });
 
   it('can have any symbol', () => {

@@ -35,11 +35,16 @@ describe('REST', () => {
       close: '101.30',
       volume: '1.500',
       trades: 3,
+      buyVolume: '1',
+      indicators: { rsi_14: '55.5000' },
     };
+    const rsi = { name: 'rsi:14', unit: 'percent', columns: ['rsi_14'] } as const;
     const asked = answering(200, { candles: [bar] });
 
-    assert.deepEqual(await fetchBars('BRK/B', '5m', 5_000), [[60_000, 10_125, 10_200, 10_120, 10_130, 1_500, 3]]);
-    assert.deepEqual(asked, ['/v1/analysis/candles/BRK%2FB?resolution=300&limit=5000']);
+    assert.deepEqual(await fetchBars('BRK/B', '5m', 5_000, { price: 2, size: 3 }, [rsi]), [
+      [60_000, 10_125, 10_200, 10_120, 10_130, 1_500, 3, 1_000, 0, null, 55.5],
+    ]);
+    assert.deepEqual(asked, ['/v1/analysis/candles/BRK%2FB?period=5m&limit=5000&indicators=rsi%3A14']);
   });
 
   it('returns the configuration', async () => {

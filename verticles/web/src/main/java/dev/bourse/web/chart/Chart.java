@@ -26,6 +26,7 @@ public final class Chart {
 
     private Optional<String> rejection = Optional.empty();
     private long version = -1;
+    private long restartVersion;
     int users;
     boolean requestPending;
     boolean isComplete;
@@ -72,6 +73,11 @@ public final class Chart {
                 .toList();
     }
 
+    /** Whether the bars of a version that a client has are no longer valid. */
+    public boolean restartedAfter(long seen) {
+        return seen >= 0 && seen < restartVersion;
+    }
+
     /** Whether the indicators start again with these bars, and so need earlier ones. */
     public boolean needsWarmUp(List<Bar> newest) {
         return !indicators.isEmpty() && !isContinuedBy(newest);
@@ -99,6 +105,7 @@ public final class Chart {
 
     /** Forgets all bars. The indicators start again with these earlier ones. */
     void restart(List<Bar> warmUp) {
+        restartVersion = version + 1;
         entries.clear();
         earlier = new IndicatorCalculator(indicators);
         warmUp.forEach(earlier::add);

@@ -20,6 +20,9 @@ final class ChartPart {
         out.field("chart").begin('{').field("symbol").string(chart.instrument().symbol());
         out.field("period").string(chart.period().toString());
         chart.rejection().ifPresent(reason -> out.field("error").string(reason));
+        if (chart.restartedAfter(seen)) {
+            out.field("replace").bool(true);
+        }
         if (!bars.isEmpty()) {
             out.field("priceDecimals")
                     .number(bars.getLast().prices().orElseThrow().close().scale());
