@@ -72,6 +72,8 @@
     <junit.version>5.13.4</junit.version>
     <assertj.version>3.27.6</assertj.version>
     <jqwik.version>1.10.1</jqwik.version>
+    <ta4j.version>0.18</ta4j.version>
+    <ta-lib.version>0.4.0</ta-lib.version>
     <archunit.version>1.5.0</archunit.version>
     <playwright.version>1.62.0</playwright.version>
     <kubernetes-client.version>8.0.0</kubernetes-client.version>
@@ -176,6 +178,8 @@
 
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
+      <dependency><groupId>org.ta4j</groupId><artifactId>ta4j-core</artifactId><version>${ta4j.version}</version></dependency>
+      <dependency><groupId>com.tictactec</groupId><artifactId>ta-lib</artifactId><version>${ta-lib.version}</version></dependency>
       <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId><version>${kubernetes-client.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>${playwright.version}</version></dependency>

@@ -38,6 +38,10 @@
       <groupId>exchange.core2</groupId>
       <artifactId>exchange-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.ta4j</groupId>
+      <artifactId>ta4j-core</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -71,6 +71,16 @@
       <artifactId>vertx-openapi</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.ta4j</groupId>
+      <artifactId>ta4j-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.tictactec</groupId>
+      <artifactId>ta-lib</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.bourse.shared.indicator;
+
+import org.jspecify.annotations.NullMarked;
