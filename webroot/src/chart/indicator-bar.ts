@@ -39,7 +39,7 @@ export class IndicatorBar {
       }
       own.forEach((line, at) => {
         const value = bar?.[FIRST_INDICATOR + line.index];
-        setText(element.children[at] as HTMLElement, formatPlain(value, decimalsOfLine(line, priceDecimals)));
+        showValue(element.children[at] as HTMLElement, formatPlain(value, decimalsOfLine(line, priceDecimals)));
       });
     });
   }
@@ -84,6 +84,12 @@ export class IndicatorBar {
     });
     return make('li', '', label, ...inputs, values, remove);
   }
+}
+
+/** A value never gets narrower. Otherwise the rows would wrap differently while the crosshair moves. */
+function showValue(cell: HTMLElement, text: string): void {
+  setText(cell, text);
+  cell.style.minWidth = `${Math.max(text.length, Number.parseInt(cell.style.minWidth) || 0)}ch`;
 }
 
 function stored(): readonly string[] {

@@ -41,9 +41,11 @@ export class IndicatorSeries {
   private add(line: Line, priceDecimals: number): Series {
     const decimals = decimalsOfLine(line, priceDecimals);
     const formatter = (value: number): string => formatPlain(value, decimals);
+    const labelsPane = line.pane > 0 && line.column === line.indicator.columns[0];
     const options = {
       priceLineVisible: false,
-      lastValueVisible: false,
+      lastValueVisible: labelsPane,
+      title: labelsPane ? line.indicator.name.replace(/:.*/, '').toUpperCase() : '',
       priceFormat: { type: 'custom' as const, minMove: 1 / 10 ** decimals, formatter },
     };
     if (line.column.includes('_histogram')) {

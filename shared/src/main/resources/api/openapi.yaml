@@ -3207,6 +3207,10 @@ components:
             bid: {$ref: '#/components/schemas/Decimal'}
             ask: {$ref: '#/components/schemas/Decimal'}
             aggressor: {type: string, enum: [buy, sell]}
+        indicators:
+          description: The indicators of the setting state.indicators at the newest completed candle, such as rsi_14_5m
+          type: object
+          additionalProperties: {$ref: '#/components/schemas/AnalysisDecimal'}
         averages:
           type: array
           items:

@@ -7,6 +7,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The names and units of a state record's columns, for the formats that people read. */
@@ -94,6 +95,11 @@ public final class StateColumns {
     /** All columns except {@link StateField#DECIMALS}. */
     public List<Column> list() {
         return List.copyOf(columns);
+    }
+
+    /** The column with a name such as {@code rsi_14_5m}, if the layout has it. */
+    public Optional<Column> find(String name) {
+        return columns.stream().filter(column -> column.name().equals(name)).findFirst();
     }
 
     /** The unit of a field. */

@@ -6,6 +6,7 @@ import dev.bourse.shared.bus.BarJson;
 import dev.bourse.shared.indicator.Indicator;
 import dev.bourse.shared.message.LookbackField;
 import dev.bourse.shared.message.StateBatch;
+import dev.bourse.shared.message.StateColumns;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.StateLayout;
 import dev.bourse.state.bar.ScaledTrade;
@@ -17,6 +18,7 @@ import dev.bourse.state.partition.StatePartition;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -126,8 +128,20 @@ final class StateQueries {
             answer.put("sessionStart", state.sessionStart());
         }
         answer.put("missing", state.missing()).put("fields", fields(record)).put("ticks", ticks);
+        answer.put("indicators", indicators(state, record));
         index(record, index).ifPresent(found -> answer.put("index", found));
         return answer;
+    }
+
+    private JsonObject indicators(InstrumentState state, long[] record) {
+        JsonObject values = new JsonObject();
+        for (StateColumns.Column column : new StateColumns(partition.layout()).list()) {
+            BigDecimal value = column.value(state.instrument(), record);
+            if (value != null && column.index() >= partition.layout().firstIndicatorColumn()) {
+                values.put(column.name(), value.toPlainString());
+            }
+        }
+        return values;
     }
 
     private JsonObject fields(long[] record) {

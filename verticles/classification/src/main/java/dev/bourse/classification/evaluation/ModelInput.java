@@ -64,11 +64,10 @@ record ModelInput(String name, Optional<String> symbol, String column) {
             return new Bound(name, -1, -1, StateColumns.Unit.NUMBER);
         }
         StateColumns columns = new StateColumns(layout);
-        StateColumns.Column found = columns.list().stream()
-                .filter(each -> each.name().equals(column))
-                .findFirst()
+        StateColumns.Column found = columns.find(column)
                 .orElseThrow(() -> new IllegalArgumentException("the input '" + name + "' is not allowed; allowed are "
-                        + PHASE + " and the columns of the states, " + names(columns)));
+                        + PHASE + " and the columns of the states, " + names(columns)
+                        + "; the setting state.indicators adds columns"));
         return new Bound(name, symbol.map(symbols::indexOf).orElse(-1), found.index(), found.unit());
     }
 

@@ -46,6 +46,7 @@ final class StateDocument {
         putFilled(document, "quote", quote());
         putFilled(document, "lastTrade", lastTrade());
         document.put("averages", averages());
+        put(document, "indicators", answer.getJsonObject("indicators"));
         JsonObject index = answer.getJsonObject("index");
         if (index != null) {
             JsonObject shown = new JsonObject();
