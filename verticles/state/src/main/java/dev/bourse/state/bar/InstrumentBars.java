@@ -21,6 +21,13 @@ public final class InstrumentBars {
     private final MarketCalendar calendar;
     private final BarSeries[] all;
     private final BarSeries[] withIndicators;
+    private final TimeBars[] ofTime;
+    private final ActivityBars[] ofActivity;
+    /**
+     * Most trades belong to the newest bar of every series of time. They are added once to this bar, whose interval is
+     * the one that those bars have in common. {@link #flush} moves them into the series.
+     */
+    private final MutableBar pending = new MutableBar();
 
     /** @param latenessMillis how much older than the newest tick a tick may be */
     public InstrumentBars(Instrument instrument, BarRules rules, MarketCalendar calendar, long latenessMillis) {
@@ -32,17 +39,51 @@ public final class InstrumentBars {
                         ? new TimeBars(size, rules, scale, calendar, latenessMillis)
                         : new ActivityBars(size, rules, scale, calendar))
                 .toArray(BarSeries[]::new);
+        this.ofTime = Arrays.stream(all).filter(TimeBars.class::isInstance).toArray(TimeBars[]::new);
+        this.ofActivity =
+                Arrays.stream(all).filter(ActivityBars.class::isInstance).toArray(ActivityBars[]::new);
         this.withIndicators =
                 Arrays.stream(all).filter(BarSeries::hasIndicators).toArray(BarSeries[]::new);
     }
 
     /** Adds a trade that is within the lateness. {@link TickFlags} say what it counts for. */
     public void add(long time, long price, long size, int flags) {
-        if ((flags & COUNTS_FOR_NOTHING) != COUNTS_FOR_NOTHING) {
-            for (BarSeries series : all) {
-                series.add(time, price, size, flags);
+        if ((flags & COUNTS_FOR_NOTHING) == COUNTS_FOR_NOTHING) {
+            return;
+        }
+        if (time >= pending.start && time < pending.end) {
+            pending.add(time, price, size, flags);
+        } else {
+            addToEachSeriesOfTime(time, price, size, flags);
+        }
+        for (ActivityBars series : ofActivity) {
+            series.add(time, price, size, flags);
+        }
+    }
+
+    private void addToEachSeriesOfTime(long time, long price, long size, int flags) {
+        flush();
+        pending.end = Long.MAX_VALUE;
+        for (TimeBars series : ofTime) {
+            series.add(time, price, size, flags);
+            series.narrowToNewest(pending);
+        }
+    }
+
+    /** Afterwards, the pending bar has no trades and an empty interval. */
+    private void flush() {
+        if (pending.ticks > 0) {
+            for (TimeBars series : ofTime) {
+                series.open.getLast().merge(pending);
             }
         }
+        pending.reset(0, 0);
+    }
+
+    /** All series, with all trades in them. */
+    private BarSeries[] all() {
+        flush();
+        return all;
     }
 
     /**
@@ -51,7 +92,7 @@ public final class InstrumentBars {
      * @param split whether the values change. Indicators then start again with the oldest kept bar.
      */
     public void adjust(Ratio prices, Ratio sizes, Scale scale, boolean split) {
-        for (BarSeries series : all) {
+        for (BarSeries series : all()) {
             if (split) {
                 series.forgetEvicted();
             }
@@ -63,7 +104,7 @@ public final class InstrumentBars {
 
     /** Removes all bars. */
     public void clear() {
-        for (BarSeries series : all) {
+        for (BarSeries series : all()) {
             series.forgetEvicted();
             series.replace(List.of(), series.scale());
         }
@@ -71,7 +112,7 @@ public final class InstrumentBars {
 
     /** Prepares the removal of a cancelled trade. */
     public BarCorrection cancel(ScaledTrade trade, KnownPrices keptTrades) {
-        return new BarCorrection(List.of(all), trade, keptTrades);
+        return new BarCorrection(List.of(all()), trade, keptTrades);
     }
 
     /**
@@ -85,7 +126,7 @@ public final class InstrumentBars {
     }
 
     private Optional<List<Bar>> joined(BarSize size, int limit) {
-        for (BarSeries parts : Arrays.asList(all).reversed()) {
+        for (BarSeries parts : Arrays.asList(all()).reversed()) {
             if (size.isMultipleOf(parts.size())) {
                 BarJoin join = new BarJoin(calendar.trading(), size);
                 parts.newest(Integer.MAX_VALUE).forEach(join::add);
@@ -103,7 +144,7 @@ public final class InstrumentBars {
     }
 
     private Optional<BarSeries> find(BarSize size) {
-        for (BarSeries series : all) {
+        for (BarSeries series : all()) {
             if (series.size().equals(size)) {
                 return Optional.of(series);
             }
@@ -113,14 +154,14 @@ public final class InstrumentBars {
 
     /** Passes each bar to the listener when it leaves the memory. {@link #forEach} gives the remaining ones. */
     public void onEviction(BarListener listener) {
-        for (BarSeries series : all) {
+        for (BarSeries series : all()) {
             series.onEviction(bar -> listener.bar(instrument, series.size(), bar));
         }
     }
 
     /** Passes all kept bars to the listener. */
     public void forEach(BarListener listener) {
-        for (BarSeries series : all) {
+        for (BarSeries series : all()) {
             series.newest(Integer.MAX_VALUE).forEach(bar -> listener.bar(instrument, series.size(), bar));
         }
     }
@@ -135,14 +176,14 @@ public final class InstrumentBars {
 
     /** Writes the bars and the state of the indicators. */
     public void write(StateBytesWriter out) {
-        for (BarSeries series : all) {
+        for (BarSeries series : all()) {
             series.write(out);
         }
     }
 
     /** Restores bars that were written under the same rules and with this scale. */
     public void read(StateBytesReader in, Scale scale) {
-        for (BarSeries series : all) {
+        for (BarSeries series : all()) {
             series.read(in, scale);
         }
     }

@@ -12,10 +12,9 @@ import java.util.Optional;
 
 /**
  * A bar in the units of its instrument, to which trades are added without allocation. Times are milliseconds. A sum has
- * an unsigned lower word and a signed upper one. All words are fields, so a tick touches one object for each series.
+ * an unsigned lower word and a signed upper one.
  */
 final class MutableBar extends Ohlc {
-
     private static final Scale UNITS = new Scale(0, 0, 0);
 
     long start;
@@ -73,9 +72,29 @@ final class MutableBar extends Ohlc {
             sold += size;
             soldUpper += carry(sold, size);
         }
-        long product = price * size;
-        turnover += product;
-        long upper = Math.multiplyHigh(price, size) + carry(turnover, product);
+        addTurnover(Math.multiplyHigh(price, size), price * size);
+    }
+
+    /** Adds the trades of an open bar, which arrived after those of this one. */
+    void merge(MutableBar later) {
+        add(later);
+        ticks += later.ticks;
+        trades += later.trades;
+        volume += later.volume;
+        volumeUpper += later.volumeUpper + carry(volume, later.volume);
+        bought += later.bought;
+        boughtUpper += later.boughtUpper + carry(bought, later.bought);
+        sold += later.sold;
+        soldUpper += later.soldUpper + carry(sold, later.sold);
+        // In two steps, because the upper word may have no room for a carry.
+        addTurnover(0, later.turnover);
+        addTurnover(later.turnoverUpper, 0);
+        turnoverOverflows += later.turnoverOverflows;
+    }
+
+    private void addTurnover(long upperWord, long lowerWord) {
+        turnover += lowerWord;
+        long upper = upperWord + carry(turnover, lowerWord);
         long sum = turnoverUpper + upper;
         if (((turnoverUpper ^ sum) & (upper ^ sum)) < 0) {
             turnoverOverflows += Long.signum(upper);

@@ -30,6 +30,13 @@ final class TimeBars extends BarSeries {
         }
     }
 
+    /** Cuts the interval of another bar to that of the newest open bar. It is empty if there is none. */
+    void narrowToNewest(MutableBar other) {
+        MutableBar bar = newest;
+        other.start = Math.max(other.start, bar == null ? Long.MAX_VALUE : bar.start);
+        other.end = Math.min(other.end, bar == null ? 0 : bar.end);
+    }
+
     /** Finds or opens the bar of a time. A series of sessions has none outside the regular hours. */
     private @Nullable MutableBar barAt(long time) {
         while (!open.isEmpty() && open.getFirst().end <= time - latenessMillis) {
