@@ -165,9 +165,10 @@ class ClusterIT {
 
     private static String bar(JsonObject bar) {
         return bar.getLong("start") / 1_000 + ","
-                + Stream.of("open", "high", "low", "close", "volume", "trades")
-                        .map(column -> String.valueOf(bar.getValue(column)))
-                        .collect(Collectors.joining(","));
+                + Stream.of("open", "high", "low", "close", "volume", "trades", "vwap", "buyVolume", "sellVolume")
+                        .map(column -> String.valueOf(bar.getValue(column, "")))
+                        .collect(Collectors.joining(","))
+                + "," + bar.getLong("end") / 1_000;
     }
 
     /**

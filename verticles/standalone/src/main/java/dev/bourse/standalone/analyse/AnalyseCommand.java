@@ -48,6 +48,9 @@ public final class AnalyseCommand implements Callable<Integer> {
     @Mixin
     private final InputFiles input = new InputFiles();
 
+    @Mixin
+    private final BarOptions bars = new BarOptions();
+
     @Option(names = "--out", paramLabel = "DIR", description = "folder of the output files (result)")
     private Path directory = Path.of("result");
 
@@ -99,7 +102,7 @@ public final class AnalyseCommand implements Callable<Integer> {
 
     private int run() throws IOException {
         Settings allSettings = Settings.of(asSettings());
-        StateRules rules = StateOptions.from(allSettings).rules();
+        StateRules rules = bars.applyTo(StateOptions.from(allSettings).rules());
         ClassificationOptions classification = ClassificationOptions.from(allSettings);
         if (!allSettings.faults().isEmpty()) {
             throw new IllegalArgumentException(String.join("; ", allSettings.faults()));

@@ -59,7 +59,7 @@ final class Analysis implements AutoCloseable {
             classes[partition] = new ClassificationPartition(partitions, engines, rules.layout());
         }
         this.record = new long[rules.layout().stride()];
-        this.barsTable = new BarsTable(directory, format);
+        this.barsTable = new BarsTable(directory, format, rules.bars());
         this.statesTable = new StatesTable(directory, format, rules.layout());
         this.signalsTable = new SignalsTable(directory, format, engines);
     }

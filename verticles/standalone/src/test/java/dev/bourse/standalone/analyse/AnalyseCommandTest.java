@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,10 +35,32 @@ class AnalyseCommandTest {
         Run run = run(file.toString(), "--set", "state.lateness=4s", "--engines", "range");
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out()).contains("5 read, 5 accepted");
-        assertThat(Files.readAllLines(directory.resolve("out/bars.csv")).subList(1, 3))
+        assertThat(barsUpToTrades().subList(1, 3))
                 .containsExactly(
                         "ACME,1m,1704466740000,9.00,10.25,9.00,10.25,14,3",
                         "ACME,1m,1704466800000,10.50,11.00,10.50,11.00,2,2");
+    }
+
+    @Test
+    void selectedBarsHaveVwapSidesAndIndicators() throws IOException {
+        Path file = Files.writeString(directory.resolve("ticks.csv"), """
+            timestamp,symbol,price,size,side
+            2024-01-05T15:00:00Z,A,10,1,buy
+            2024-01-05T15:00:01Z,A,14,3,sell
+            2024-01-05T15:00:12Z,A,11,5,buy
+            """);
+        Run run = run(file.toString(), "--bars", "4v,4h", "--indicators", "sma:2");
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(directory.resolve("out/bars.csv")).hasContent("""
+            symbol,period,start,open,high,low,close,volume,trades,vwap,buy_volume,sell_volume,end,sma_2
+            A,4h,1704456000000,10,14,10,11,9,3,11.8889,6,3,1704470400000,
+            A,4v,1704466800000,10,14,10,14,4,2,13.0000,1,3,1704466801000,
+            A,4v,1704466812000,11,11,11,11,5,1,11.0000,5,0,1704466812000,12.5000
+            """);
+        assertThat(directory.resolve("out/states.csv"))
+                .content()
+                .contains(",sma_2_4h,sma_2_4v\n")
+                .endsWith(",,12.5000\n");
     }
 
     @Test
@@ -55,7 +78,7 @@ class AnalyseCommandTest {
         Run run = run(file.toString());
         assertThat(run.code()).as(run.err()).isEqualTo(InputReport.ROWS_DROPPED);
         assertThat(run.out()).contains("7 read").contains("2 rejected");
-        assertThat(Files.readAllLines(directory.resolve("out/bars.csv")))
+        assertThat(barsUpToTrades())
                 .contains(
                         "WHOLE,1m,1704466800000,10,12,10,12,10,2",
                         "FINE,1m,1704466800000,0.00012345,1.00000000,0.00012345,1.00000000,250.5,2",
@@ -77,7 +100,7 @@ class AnalyseCommandTest {
         Run run = run(file.toString(), "--price-decimals", "2", "--size-decimals", "1");
         assertThat(run.code()).as(run.err()).isEqualTo(InputReport.ROWS_DROPPED);
         assertThat(run.out()).contains("3 read, 2 accepted").contains("1 rejected");
-        assertThat(Files.readAllLines(directory.resolve("out/bars.csv")))
+        assertThat(barsUpToTrades())
                 .contains(
                         "ACME,1m,1704466800000,10.00,10.00,10.00,10.00,5.0,1",
                         "OTHER,1m,1704466800000,11.50,11.50,11.50,11.50,5.0,1");
@@ -88,8 +111,7 @@ class AnalyseCommandTest {
         Path file = Files.writeString(directory.resolve("ticks.csv"), CSV);
         Run run = run(file.toString(), "--price-decimals", "4", "--engines", "range");
         assertThat(run.code()).as(run.err()).isZero();
-        assertThat(Files.readAllLines(directory.resolve("out/bars.csv")))
-                .contains("ACME,1m,1704466740000,9.0000,10.2500,9.0000,10.2500,14,3");
+        assertThat(barsUpToTrades()).contains("ACME,1m,1704466740000,9.0000,10.2500,9.0000,10.2500,14,3");
     }
 
     @Test
@@ -165,5 +187,16 @@ class AnalyseCommandTest {
                 .setErr(new PrintWriter(err))
                 .execute(all.toArray(String[]::new));
         return new Run(code, out.toString(), err.toString());
+    }
+
+    private List<String> barsUpToTrades() throws IOException {
+        return Files.readAllLines(directory.resolve("out/bars.csv")).stream()
+                .map(AnalyseCommandTest::upToTrades)
+                .toList();
+    }
+
+    /** A row of bars without the columns after {@code trades}. */
+    static String upToTrades(String row) {
+        return String.join(",", Arrays.copyOf(row.split(",", -1), 9));
     }
 }

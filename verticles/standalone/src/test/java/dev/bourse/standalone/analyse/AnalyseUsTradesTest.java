@@ -46,14 +46,18 @@ class AnalyseUsTradesTest {
     @Test
     void barsEqualASimpleComputationInUtc() throws IOException {
         analyse("utc", "--partitions", "64");
-        assertThat(lines("utc", "bars.csv").stream().sorted())
+        assertThat(lines("utc", "bars.csv").stream()
+                        .map(AnalyseCommandTest::upToTrades)
+                        .sorted())
                 .isEqualTo(bars(ZoneId.of("UTC")).stream().sorted().toList());
     }
 
     @Test
     void barsEqualASimpleComputationInNewYork() throws IOException {
         analyse("newYork", "--calendar", "us-equities");
-        assertThat(lines("newYork", "bars.csv").stream().sorted())
+        assertThat(lines("newYork", "bars.csv").stream()
+                        .map(AnalyseCommandTest::upToTrades)
+                        .sorted())
                 .isEqualTo(bars(ZoneId.of("America/New_York")).stream().sorted().toList());
     }
 
