@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The processes of a cluster by name. Each can be killed, frozen, ended and restarted. */
 final class ClusterProcesses implements AutoCloseable {
@@ -86,7 +85,7 @@ final class ClusterProcesses implements AutoCloseable {
                 .map(JsonObject::new);
     }
 
-    /** The bars of a symbol from the REST API, oldest first, as rows of {@code bars.csv} without symbol and period. */
+    /** The bars of a symbol from the REST API, oldest first, in the form of {@link ExpectedResult#bars}. */
     List<String> bars(String symbol, String period) {
         return rest("/v1/analysis/candles/" + symbol + "?limit=5000&period=" + period)
                 .map(answer -> answer.getJsonArray("candles", new JsonArray()).stream()
@@ -97,10 +96,10 @@ final class ClusterProcesses implements AutoCloseable {
     }
 
     private static String row(JsonObject bar) {
-        return bar.getLong("start") / 1_000 + ","
-                + Stream.of("open", "high", "low", "close", "volume", "trades")
-                        .map(column -> String.valueOf(bar.getValue(column)))
-                        .collect(Collectors.joining(","));
+        JsonObject inMillis = bar.copy().put("start", bar.getLong("start") / 1_000);
+        return ExpectedResult.BAR_COLUMNS.stream()
+                .map(column -> String.valueOf(inMillis.getValue(column, "")))
+                .collect(Collectors.joining(","));
     }
 
     /** The sum of a metric over all running processes. */

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -19,9 +20,17 @@ import picocli.CommandLine;
  * The result of {@code analyse} for a file, which the cluster is expected to produce as well.
  *
  * @param signals hashes of each symbol's signals in order, see {@link LongList#addHash}
- * @param bars rows of {@code bars.csv} by symbol and period, without these two columns
+ * @param bars the {@link #BAR_COLUMNS} of {@code bars.csv} by symbol and period
+ * @param states the last row of each symbol in {@code states.csv}
  */
-record ExpectedResult(Map<String, LongList> signals, Map<String, Map<String, List<String>>> bars) {
+record ExpectedResult(
+        Map<String, LongList> signals, Map<String, Map<String, List<String>>> bars, Map<String, String> states) {
+    /** Short bars and their indicators, so that many of them pass each failover. */
+    static final String INDICATORS = "state.indicators=rsi:3@2s,macd:2:4:2@2s,atr:3@100t,bollinger:3:2@100t";
+
+    /** The compared columns of a bar, by their names in the REST API. */
+    static final List<String> BAR_COLUMNS =
+            List.of("start", "open", "high", "low", "close", "volume", "buyVolume", "sellVolume", "vwap", "trades");
 
     /** Runs {@code analyse}. */
     static ExpectedResult of(Path file, Path folder) {
@@ -29,7 +38,7 @@ record ExpectedResult(Map<String, LongList> signals, Map<String, Map<String, Lis
         int code = new CommandLine(new AnalyseCommand())
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(out))
-                .execute(file.toString(), "--out", folder.toString(), "--warm-up", "0");
+                .execute(file.toString(), "--out", folder.toString(), "--set", INDICATORS, "--warm-up", "0");
         if (code != 0) {
             throw new IllegalStateException("analyse ended with code " + code + ": " + out);
         }
@@ -39,18 +48,33 @@ record ExpectedResult(Map<String, LongList> signals, Map<String, Map<String, Lis
                 row -> signals.computeIfAbsent(row.split(",", 3)[1], symbol -> new LongList())
                         .addHash(row));
         Map<String, Map<String, List<String>>> bars = new TreeMap<>();
+        List<String> header = header(folder.resolve("bars.csv"));
         rows(folder.resolve("bars.csv"), row -> {
-            String[] columns = row.split(",", 3);
+            String[] columns = row.split(",", -1);
+            List<String> compared = BAR_COLUMNS.stream()
+                    .map(name -> columns[header.indexOf(name.toLowerCase(Locale.ROOT))])
+                    .toList();
             bars.computeIfAbsent(columns[0], symbol -> new TreeMap<>())
                     .computeIfAbsent(columns[1], period -> new ArrayList<>())
-                    .add(columns[2]);
+                    .add(String.join(",", compared));
         });
-        return new ExpectedResult(signals, bars);
+        Map<String, String> states = new TreeMap<>();
+        rows(folder.resolve("states.csv"), row -> states.put(row.split(",", 2)[0], row));
+        return new ExpectedResult(signals, bars, states);
     }
 
     /** The number of all signals. */
     long signalCount() {
         return signals.values().stream().mapToLong(LongList::size).sum();
+    }
+
+    /** The names of the columns without underscores. */
+    private static List<String> header(Path file) {
+        try (BufferedReader reader = Files.newBufferedReader(file)) {
+            return List.of(reader.readLine().replace("_", "").split(","));
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 
     private static void rows(Path file, Consumer<String> row) {

@@ -10,8 +10,11 @@ import dev.bourse.shared.message.BatchHeader;
 import dev.bourse.shared.message.Signal;
 import dev.bourse.shared.message.SignalBatch;
 import dev.bourse.shared.message.StateBatch;
+import dev.bourse.shared.message.StateColumns;
 import dev.bourse.standalone.analyse.SignalRow;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A member of the cluster that receives every signal and counts each once, by partition and sequence. It also counts
- * repeated batches, and batches that it had to read from the log. For states, it only measures how long none arrive.
- * All updates happen on one context, any thread may read the counts.
+ * repeated batches, and batches that it had to read from the log. For states, it measures how long none arrive, and can
+ * request the newest ones. All updates happen on one context, any thread may read the counts.
  */
 final class Observer {
     private final Node node;
@@ -108,6 +111,34 @@ final class Observer {
             missing += stream.missing;
         }
         return new Count(count, index, repeated, stale, gaps, missing);
+    }
+
+    /** Asks the owners for the newest state of each symbol, as a row of {@code states.csv}. Blocks. */
+    Map<String, String> newestStates() {
+        Map<String, String> found = new TreeMap<>();
+        for (int partition = 0; partition < states.length; partition++) {
+            StateBatch batch = node.vertx()
+                    .eventBus()
+                    .<StateBatch>request(Stage.STATES.query(partition), new JsonObject().put("op", "latest"))
+                    .await()
+                    .body();
+            long[] record = new long[batch.layout().stride()];
+            List<StateColumns.Column> columns = new StateColumns(batch.layout()).list();
+            for (int index = 0; index < batch.size(); index++) {
+                Instrument instrument = node.instruments()
+                        .universe()
+                        .byId(batch.instrument(index))
+                        .orElseThrow();
+                batch.copyRecord(index, record, 0);
+                StringBuilder row = new StringBuilder(instrument.symbol());
+                for (StateColumns.Column column : columns) {
+                    BigDecimal value = column.value(instrument, record);
+                    row.append(',').append(value == null ? "" : value.toPlainString());
+                }
+                found.put(instrument.symbol(), row.toString());
+            }
+        }
+        return found;
     }
 
     /** The hashes of each symbol's signals so far. */

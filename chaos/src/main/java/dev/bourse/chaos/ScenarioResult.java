@@ -74,6 +74,7 @@ record ScenarioResult(
         check(faults, seen.repeated() == 0, seen.repeated() + " batches of signals arrived twice");
         check(faults, seen.missing() == 0, seen.missing() + " batches of signals are no longer in the log");
         compareSignals(expectedResult, observer, faults);
+        compareStates(expectedResult, observer.newestStates(), faults);
         long[] ticks = compareBars(expectedResult, processes, faults);
         for (String metric : ZERO_METRICS) {
             long count = processes.metric(metric);
@@ -88,6 +89,16 @@ record ScenarioResult(
                 ticks[1],
                 stalls,
                 faults.size() > MAX_FAULTS ? faults.subList(0, MAX_FAULTS) : faults);
+    }
+
+    private static void compareStates(
+            ExpectedResult expectedResult, Map<String, String> received, List<String> faults) {
+        expectedResult
+                .states()
+                .forEach((symbol, expected) -> check(
+                        faults,
+                        expected.equals(received.get(symbol)),
+                        "state " + received.get(symbol) + " received, " + expected + " expected"));
     }
 
     private static void compareSignals(ExpectedResult expectedResult, Observer observer, List<String> faults) {

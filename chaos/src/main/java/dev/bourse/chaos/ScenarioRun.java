@@ -108,6 +108,9 @@ final class ScenarioRun implements AutoCloseable {
                 settings.add("--classification.log-file=" + disk.resolve(process));
             });
         }
+        if (List.of("state", "classification").contains(ClusterProcesses.group(process))) {
+            settings.add("--" + ExpectedResult.INDICATORS);
+        }
         settings.add("--log.file=" + environment.disk().orElse(folder).resolve(process + "-own.log"));
         return settings;
     }
