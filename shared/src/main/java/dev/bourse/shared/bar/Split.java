@@ -35,12 +35,14 @@ public record Split(long time, long newShares, long oldShares) {
                         totals.trades()));
     }
 
-    private BigDecimal price(BigDecimal old) {
+    /** A price in new shares. */
+    public BigDecimal price(BigDecimal old) {
         return old.multiply(BigDecimal.valueOf(oldShares))
                 .divide(BigDecimal.valueOf(newShares), Math.max(old.scale(), PRICE_DECIMALS), RoundingMode.HALF_EVEN);
     }
 
-    private BigDecimal size(BigDecimal old) {
+    /** A size in new shares. */
+    public BigDecimal size(BigDecimal old) {
         return old.multiply(BigDecimal.valueOf(newShares))
                 .divide(BigDecimal.valueOf(oldShares), RoundingMode.HALF_EVEN);
     }

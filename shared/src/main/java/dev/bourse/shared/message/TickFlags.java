@@ -78,6 +78,14 @@ public final class TickFlags {
         return (flags & SELL) != 0;
     }
 
+    /** The aggressor as {@code buy} or {@code sell}, empty if it is not known. */
+    public static String aggressor(int flags) {
+        if (isBuy(flags)) {
+            return "buy";
+        }
+        return isSell(flags) ? "sell" : "";
+    }
+
     public static boolean setsHighLow(int flags) {
         return (flags & NO_HIGH_LOW) == 0;
     }

@@ -8,6 +8,7 @@ import dev.bourse.data.record.InstrumentDirectory;
 import dev.bourse.data.record.LocalInstruments;
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.TickSink;
+import dev.bourse.shared.bar.Split;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.Universe;
 import java.io.IOException;
@@ -60,6 +61,11 @@ public final class Recording implements AutoCloseable {
     /** The instruments of the ticks. */
     public Universe universe() {
         return universe;
+    }
+
+    /** The splits of an instrument in the order of their times. */
+    public List<Split> splits(Instrument instrument) {
+        return symbols.get(numbers.find(instrument.symbol()).orElseThrow().id()).splits();
     }
 
     /** What became of the rows. */

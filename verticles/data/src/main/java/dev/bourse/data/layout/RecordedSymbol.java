@@ -3,6 +3,7 @@ package dev.bourse.data.layout;
 import dev.bourse.data.format.Digits;
 import dev.bourse.data.record.InstrumentDirectory;
 import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.shared.bar.Split;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.InstrumentDraft;
 import dev.bourse.shared.message.TickFlags;
@@ -10,6 +11,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,6 +34,7 @@ public final class RecordedSymbol {
     /** The times of the cancels of each id, each with the time of its trade once that is found. */
     private final Map<Long, TreeMap<Long, Long>> cancels = new HashMap<>();
 
+    private final Map<Long, Split> splits = new TreeMap<>();
     private boolean hasTrades;
     private boolean hasIds;
     private @Nullable Instrument instrument;
@@ -50,7 +53,10 @@ public final class RecordedSymbol {
         hasTrades |= TickFlags.isTrade(tick.flags);
         if (isCancelById(tick)) {
             cancels.computeIfAbsent(tick.id, id -> new TreeMap<>()).put(tick.nanos, -1L);
-        } else if (TickFlags.kind(tick.flags) != TickFlags.SPLIT) {
+        } else if (TickFlags.kind(tick.flags) == TickFlags.SPLIT) {
+            splits.computeIfAbsent(
+                    tick.nanos / FileTick.MILLI, millis -> new Split(millis * 1_000, tick.price, tick.size));
+        } else {
             prices.add(tick.price, tick.priceDecimals);
             sizes.add(tick.size, tick.sizeDecimals);
         }
@@ -79,6 +85,11 @@ public final class RecordedSymbol {
     /** Whether some of the ticks can still be dropped. */
     public boolean mayLoseTicks() {
         return hasIds || instrument == null || !isExact();
+    }
+
+    /** The splits in the order of their times. */
+    public List<Split> splits() {
+        return List.copyOf(splits.values());
     }
 
     /** Whether a row cancels a trade by its id. */

@@ -107,17 +107,10 @@ public final class BatchRows {
         rows.put(size, sizeDecimals);
         boolean fine = decimals > USUAL_DECIMALS
                 && BigDecimal.valueOf(price, decimals).stripTrailingZeros().scale() > USUAL_DECIMALS;
-        rows.put(aggressor(flags))
+        rows.put(TickFlags.aggressor(flags))
                 .put(KINDS.get(kind))
                 .put(TickFlags.withoutDecimals(flags))
                 .put(fine ? "true" : "");
-    }
-
-    private static String aggressor(int flags) {
-        if (TickFlags.isBuy(flags)) {
-            return "buy";
-        }
-        return TickFlags.isSell(flags) ? "sell" : "";
     }
 
     private void addSignals(SignalBatch batch, Filter filter) {

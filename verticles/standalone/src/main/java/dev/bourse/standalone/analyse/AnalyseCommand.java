@@ -8,7 +8,6 @@ import dev.bourse.data.record.FeedReport;
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.TickSink;
 import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.instrument.Universe;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.state.StateOptions;
 import dev.bourse.state.instrument.StateRules;
@@ -57,6 +56,9 @@ public final class AnalyseCommand implements Callable<Integer> {
     @Option(names = "--format", description = "format of the output files: csv, parquet or arrow (csv)")
     private TableFormat format = TableFormat.CSV;
 
+    @Option(names = "--trades", description = "also writes each trade with the quote in force")
+    private boolean trades;
+
     @Option(names = "--partitions", description = "number of partitions, which does not change the output (64)")
     private int partitions = 64;
 
@@ -65,7 +67,7 @@ public final class AnalyseCommand implements Callable<Integer> {
 
     @Option(
             names = "--calendar",
-            description = "trading calendar for days, weeks and months: continuous, us-equities or a file (continuous)")
+            description = "trading calendar: continuous, us-equities, us-futures or a file (continuous)")
     private @Nullable String calendar;
 
     @Option(
@@ -118,10 +120,13 @@ public final class AnalyseCommand implements Callable<Integer> {
             double readSeconds = secondsSince(began);
             double warmUpSeconds = warmUp(rules, loaded, recording);
             Analysis.Result result;
-            try (Analysis analysis = analysis(directory, format, rules, loaded, recording.universe())) {
+            try (Analysis analysis = analysis(directory, format, rules, loaded, recording)) {
                 Recording.Cursor ticks = recording.from(0);
                 result = apply(
                         ticks, Long.MAX_VALUE, analysis, () -> ticks.drop(RecordVerdict.NOT_APPLIED, NOT_APPLIED));
+            }
+            if (trades) {
+                TradesTable.write(recording, directory, format);
             }
             double seconds = secondsSince(began) - warmUpSeconds;
             int code = report.conclude(recording.report());
@@ -137,7 +142,7 @@ public final class AnalyseCommand implements Callable<Integer> {
             return 0;
         }
         Path temporary = Files.createTempDirectory("bourse-analyse");
-        try (Analysis analysis = analysis(temporary, TableFormat.CSV, rules, loaded, recording.universe())) {
+        try (Analysis analysis = analysis(temporary, TableFormat.CSV, rules, loaded, recording)) {
             apply(recording.from(0), warmUpRows, analysis, () -> {});
         } finally {
             for (String name : List.of("bars.csv", "states.csv", "signals.csv")) {
@@ -148,15 +153,9 @@ public final class AnalyseCommand implements Callable<Integer> {
         return secondsSince(began);
     }
 
-    private Analysis analysis(Path into, TableFormat as, StateRules rules, List<Engine> loaded, Universe universe)
+    private Analysis analysis(Path into, TableFormat as, StateRules rules, List<Engine> loaded, Recording recording)
             throws IOException {
-        return new Analysis(
-                into,
-                as,
-                new Partitions(partitions),
-                rules,
-                loaded,
-                id -> universe.byId(id).orElseThrow());
+        return new Analysis(into, as, new Partitions(partitions), rules, loaded, recording);
     }
 
     private static Analysis.Result apply(Recording.Cursor ticks, long most, Analysis analysis, Runnable refused)

@@ -3,6 +3,7 @@ package dev.bourse.standalone.analyse;
 import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.engine.StateView;
 import dev.bourse.classification.partition.ClassificationPartition;
+import dev.bourse.data.file.Recording;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.state.instrument.InstrumentState;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.IntFunction;
 
 /**
  * Applies ticks in the order of their time to the state and classification engines, and writes the results. The state
@@ -27,7 +27,8 @@ final class Analysis implements AutoCloseable {
     private static final long EPOCH = 1;
 
     private final Partitions partitions;
-    private final IntFunction<Instrument> instruments;
+    private final Recording recording;
+    private final StateRules rules;
     private final StatePartition[] states;
     private final ClassificationPartition[] classes;
     private final StateView view = new StateView();
@@ -41,17 +42,18 @@ final class Analysis implements AutoCloseable {
     /** Number of rows written. */
     record Result(long bars, long states, long signals) {}
 
-    /** @param instruments returns the instrument of an id */
+    /** @param recording has the instruments and their splits */
     Analysis(
             Path directory,
             TableFormat format,
             Partitions partitions,
             StateRules rules,
             List<Engine> engines,
-            IntFunction<Instrument> instruments)
+            Recording recording)
             throws IOException {
         this.partitions = partitions;
-        this.instruments = instruments;
+        this.recording = recording;
+        this.rules = rules;
         this.states = new StatePartition[partitions.count()];
         this.classes = new ClassificationPartition[partitions.count()];
         for (int partition = 0; partition < states.length; partition++) {
@@ -101,9 +103,12 @@ final class Analysis implements AutoCloseable {
             minuteEnds = Arrays.copyOf(minuteEnds, grown);
         }
         minuteEnds[id] = Long.MIN_VALUE;
-        Instrument instrument = instruments.apply(id);
+        Instrument instrument = recording.universe().byId(id).orElseThrow();
         states[partition].add(instrument);
-        states[partition].find(id).orElseThrow().bars().onEviction(barsTable);
+        InstrumentState state = states[partition].find(id).orElseThrow();
+        state.bars()
+                .onEviction(new LaterSplits(
+                        state, recording.splits(instrument), rules.bars().indicators(), barsTable));
         classes[partition].add(instrument);
     }
 

@@ -30,10 +30,14 @@ final class StatesTable implements AutoCloseable {
 
     void write(Instrument instrument, long[] record) {
         file.text(instrument.symbol());
-        for (int i = 0; i < columns.size(); i++) {
-            file.decimal(
-                    record[columns.get(i).index()],
-                    columns.get(i).unit().decimals(instrument, record[StateField.DECIMALS.ordinal()]));
+        for (StateColumns.Column column : columns) {
+            if (column.unit() == StateColumns.Unit.VOLUME) {
+                file.decimal(column.value(instrument, record));
+            } else {
+                file.decimal(
+                        record[column.index()],
+                        column.unit().decimals(instrument, record[StateField.DECIMALS.ordinal()]));
+            }
         }
         file.endRow();
     }

@@ -64,6 +64,31 @@ class AnalyseCommandTest {
     }
 
     @Test
+    void tradesHaveTheirQuoteAndASplitConvertsEvenBarsThatAreNoLongerKept() throws IOException {
+        Path file = Files.writeString(directory.resolve("ticks.csv"), """
+            time,symbol,kind,price,size,side
+            2025-03-04T15:00:00Z,BRK B,bid,99.98,300,
+            2025-03-04T15:00:00Z,BRK B,ask,100.01,200,
+            2025-03-04T15:00:01Z,BRK B,trade,100.01,100,buy
+            2025-03-04T15:01:00Z,BRK B,trade,100.01,100,
+            2025-03-04T15:02:00Z,BRK B,trade,100.01,100,
+            2025-03-04T15:02:01Z,BRK B,trade,999.99,100,
+            2025-03-04T15:02:01Z,BRK B,cancel,999.99,100,
+            2025-03-05T00:00:00Z,BRK B,split,2,1,
+            2025-03-05T15:00:00Z,BRK B,trade,50.005,200,
+            """);
+        Run run = run(file.toString(), "--trades", "--set", "state.bars=1m:2");
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(Files.readAllLines(directory.resolve("out/bars.csv")))
+                .filteredOn(row -> row.contains(",1m,"))
+                .hasSize(4)
+                .allMatch(row -> row.contains(",50.005000".repeat(4) + ",200,1"));
+        assertThat(Files.readAllLines(directory.resolve("out/trades.csv")))
+                .hasSize(5)
+                .contains("1741100401000,BRK B,100.010,100,buy,99.980,100.010,99.995,0.030");
+    }
+
+    @Test
     void eachSymbolHasTheDecimalsOfItsPricesAndSizesInTheFile() throws IOException {
         Path file = Files.writeString(directory.resolve("ticks.csv"), """
             timestamp,symbol,price,size

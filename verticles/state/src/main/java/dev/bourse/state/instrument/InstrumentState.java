@@ -93,6 +93,11 @@ public final class InstrumentState {
         return trades.session().openAt(time);
     }
 
+    /** Whether a split at this time or a later one was applied. */
+    public boolean hasSplitSince(long time) {
+        return units.hasSplitSince(time);
+    }
+
     /** Ticks that never arrived, by gaps in the sequences. */
     public long missing() {
         return missing;
