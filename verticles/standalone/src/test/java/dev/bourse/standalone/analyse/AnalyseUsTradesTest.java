@@ -15,6 +15,7 @@ import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +110,8 @@ class AnalyseUsTradesTest {
 
     private static List<String> bars(ZoneId zone) {
         Map<String, Map<String, TreeMap<Instant, List<UsTrades.Trade>>>> bySymbol = new TreeMap<>();
-        for (UsTrades.Trade trade : trades) {
+        for (UsTrades.Trade trade :
+                trades.stream().filter(UsTrades.Trade::counts).toList()) {
             for (String period : PERIODS) {
                 bySymbol.computeIfAbsent(trade.symbol(), symbol -> new HashMap<>())
                         .computeIfAbsent(period, word -> new TreeMap<>())
@@ -138,33 +140,39 @@ class AnalyseUsTradesTest {
     }
 
     private static String bar(String symbol, String period, Instant start, List<UsTrades.Trade> in) {
-        BigDecimal high = in.stream()
+        List<BigDecimal> range = in.stream()
+                .filter(UsTrades.Trade::setsHighLow)
                 .map(UsTrades.Trade::price)
-                .max(BigDecimal::compareTo)
-                .orElseThrow();
-        BigDecimal low = in.stream()
+                .toList();
+        List<BigDecimal> lasts = in.stream()
+                .filter(UsTrades.Trade::setsLast)
                 .map(UsTrades.Trade::price)
-                .min(BigDecimal::compareTo)
-                .orElseThrow();
+                .toList();
+        List<BigDecimal> ends = lasts.isEmpty() ? range.stream().limit(1).toList() : lasts;
+        String prices = range.isEmpty()
+                ? ",,,"
+                : ends.getFirst() + "," + Collections.max(range) + "," + Collections.min(range) + "," + ends.getLast();
         long volume = in.stream().mapToLong(UsTrades.Trade::size).sum();
         return String.join(
                 ",",
                 symbol,
                 period,
                 String.valueOf(start.toEpochMilli()),
-                in.getFirst().price().toPlainString(),
-                high.toPlainString(),
-                low.toPlainString(),
-                in.getLast().price().toPlainString(),
+                prices,
                 String.valueOf(volume),
                 String.valueOf(in.size()));
     }
 
     private static List<String> rangeSignals() {
         Map<String, List<BigDecimal>> prices = new HashMap<>();
+        Map<String, Integer> sequences = new HashMap<>();
         Map<String, String> classes = new HashMap<>();
         List<String> signals = new ArrayList<>();
         for (UsTrades.Trade trade : trades) {
+            int sequence = sequences.merge(trade.symbol(), 1, Integer::sum);
+            if (!trade.setsLast()) {
+                continue;
+            }
             List<BigDecimal> earlier = prices.computeIfAbsent(trade.symbol(), symbol -> new ArrayList<>());
             if (earlier.size() >= LOOKBACK) {
                 String now = rangeClass(trade.price(), earlier.subList(earlier.size() - LOOKBACK, earlier.size()));
@@ -174,7 +182,7 @@ class AnalyseUsTradesTest {
                             ",",
                             String.valueOf(trade.time().toEpochMilli()),
                             trade.symbol(),
-                            String.valueOf(earlier.size() + 1),
+                            String.valueOf(sequence),
                             now,
                             trade.price().toPlainString()));
                 }

@@ -25,7 +25,25 @@ public final class UsTrades {
             ZonedDateTime.of(2013, 10, 7, 0, 0, 0, 0, ZoneId.of("America/New_York"));
 
     /** A row of the file. The size is in shares. */
-    record Trade(Instant time, String symbol, BigDecimal price, long size) {}
+    record Trade(Instant time, String symbol, BigDecimal price, long size, int conditions) {
+        private static final int OFFICIAL = 0x500_0000;
+        /** Cash, next day, seller's option, extended hours, stock-option, average price and price variation. */
+        private static final int VOLUME_ONLY = 0x54_240e;
+        /** Derivatively priced, out of sequence and prior reference price. */
+        private static final int NOT_LAST = 0x200_4200;
+
+        boolean counts() {
+            return (conditions & OFFICIAL) == 0;
+        }
+
+        boolean setsHighLow() {
+            return counts() && (conditions & VOLUME_ONLY) == 0;
+        }
+
+        boolean setsLast() {
+            return setsHighLow() && (conditions & NOT_LAST) == 0;
+        }
+    }
 
     private UsTrades() {}
 
@@ -54,7 +72,8 @@ public final class UsTrades {
                         MIDNIGHT.toInstant().plusMillis(Long.parseLong(columns[0])),
                         columns[1],
                         new BigDecimal(columns[2]).movePointLeft(4),
-                        Long.parseLong(columns[3])));
+                        Long.parseLong(columns[3]),
+                        Integer.parseInt(columns[5], 16)));
             }
         }
         return trades;
