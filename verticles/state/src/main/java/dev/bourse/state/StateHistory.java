@@ -40,13 +40,14 @@ final class StateHistory {
      * A partition restored from a checkpoint, or an empty one.
      *
      * @param checkpoint the checkpoint, empty if there is none
+     * @param sequence the batch of ticks after which the partition continues
      */
-    record Restored(StatePartition partition, IndexHistory index, long watermark, Optional<Checkpoint> checkpoint) {
-        /** The last batch of ticks that the partition includes, 0 if there is none. */
-        long sequence() {
-            return checkpoint.map(Checkpoint::sequence).orElse(0L);
-        }
-    }
+    record Restored(
+            StatePartition partition,
+            IndexHistory index,
+            long watermark,
+            Optional<Checkpoint> checkpoint,
+            long sequence) {}
 
     StateHistory(Node node, int partition, StateRules rules, StateMetrics metrics) {
         this.vertx = node.vertx();
@@ -72,7 +73,7 @@ final class StateHistory {
                 .open(partition, epoch)
                 .compose(found -> ticks.head(partition)
                         .compose(head -> vertx.executeBlocking(
-                                () -> restore(found, effectiveLimit(found, limit, head)), false)));
+                                () -> restore(found, effectiveLimit(found, limit, head), head), false)));
     }
 
     /**
@@ -109,15 +110,18 @@ final class StateHistory {
         return new BatchSource.Slice<>(read.first(), read.last(), batches);
     }
 
-    private Restored restore(Checkpoints found, long limit) {
+    private Restored restore(Checkpoints found, long limit, LogHead head) {
+        long beginAfter = 0;
         for (Checkpoint checkpoint : found.newestFirst()) {
             if (checkpoint.sequence() <= limit) {
                 StatePartition restored = new StatePartition(partition, node.partitions(), rules);
                 IndexHistory index = new IndexHistory();
                 try {
                     long watermark = StateCheckpoint.restore(checkpoint.bytes(), restored, index);
-                    return new Restored(restored, index, watermark, Optional.of(checkpoint));
+                    return new Restored(restored, index, watermark, Optional.of(checkpoint), checkpoint.sequence());
                 } catch (IllegalArgumentException unreadable) {
+                    // Usually the settings have changed. New states need no earlier ticks, so none count as lost.
+                    beginAfter = head.first() - 1;
                     metrics.checkpointUnreadable();
                     LOG.error(
                             "state: partition {}: ignoring {}, which cannot be read",
@@ -131,6 +135,7 @@ final class StateHistory {
                 new StatePartition(partition, node.partitions(), rules),
                 new IndexHistory(),
                 Long.MIN_VALUE,
-                Optional.empty());
+                Optional.empty(),
+                beginAfter);
     }
 }

@@ -53,6 +53,11 @@ class StateHistoryIT {
 
             assertThat(await(history.canRewindTo(NEWEST - 1))).isFalse();
             assertThat(await(history.open(EPOCH, NEWEST - 1)).sequence()).isEqualTo(NEWEST);
+
+            await(checkpoints.store(PARTITION, EPOCH, new Checkpoint(LAST, new byte[64]), 0));
+            assertThat(await(history.open(EPOCH, LAST)).sequence())
+                    .as("without a usable checkpoint, states begin with the log and miss no tick")
+                    .isEqualTo(NEWEST);
         }
     }
 
