@@ -34,6 +34,9 @@ final class HistoryServer {
 
     /** More than the longest query needs. */
     private static final int MAX_BODY_BYTES = 128 * 1024;
+
+    private static final long MAX_RESULT_BYTES = 8 << 20;
+
     /** Queries at a time, running or waiting. */
     private static final int MAX_QUERIES = 8;
 
@@ -75,7 +78,7 @@ final class HistoryServer {
         return vertx.executeBlocking(
                         () -> {
                             StringBuilder result = new StringBuilder();
-                            database.query(sql, limits, new JsonRows(result));
+                            database.queryUpTo(MAX_RESULT_BYTES, sql, limits, new JsonRows(result));
                             return Reply.ok(new JsonObject(result.toString()));
                         },
                         false)

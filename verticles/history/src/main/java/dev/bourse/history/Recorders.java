@@ -98,7 +98,7 @@ final class Recorders {
         return known == null ? now : known;
     }
 
-    private void record(Stage stage, ReplayLog log, HistoryTable table, Counter lost, long created) throws IOException {
+    private void record(Stage stage, ReplayLog log, HistoryTable table, Counter lost, long created) {
         RecordedDays recorded = new RecordedDays(node.vertx(), new HistoryDatabase(history), table);
         LogRecorder recorder = new LogRecorder(node, stage, log, writer(table), lost, created, recorded);
         node.telemetry()
@@ -111,8 +111,12 @@ final class Recorders {
         logs.add(recorder);
     }
 
-    private TableWriter writer(HistoryTable table) throws IOException {
-        return new TableWriter(history, table, options.flush(), node.telemetry());
+    private TableWriter writer(HistoryTable table) {
+        try {
+            return new TableWriter(history, table, options.flush(), node.telemetry());
+        } catch (IOException unusable) {
+            throw new StartFailure("history.folder: " + unusable.getMessage(), unusable);
+        }
     }
 
     /** The lock ends with the channel or the process. */

@@ -326,6 +326,8 @@ class HistoryIT {
         assertThat(code(post(group, "{\"sql\": \"DROP VIEW trades\"}", token))).isEqualTo("400 invalid-field");
         assertThat(code(post(group, "{\"sql\": \"SELECT prize FROM trades\"}", token)))
                 .isEqualTo("400 invalid-field");
+        assertThat(code(post(group, "{\"sql\": \"SELECT repeat('x', 2000) FROM range(10000);\"}", token)))
+                .isEqualTo("422 query-too-expensive");
         assertThat(code(post(group, "{}", token))).isEqualTo("400 missing-field");
         TestNode.await(group.stop().mapEmpty());
     }

@@ -1,5 +1,6 @@
 package dev.bourse.history;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -284,14 +285,25 @@ class HistoryQueryTest {
         } finally {
             Files.delete(secret);
         }
+        assertRefused("SELECT * FROM read_blob('" + folder + "/snapshots/*')", "disabled");
         assertRefused("COPY (SELECT 1) TO '" + folder + "/x.csv'", "only one SELECT");
         assertRefused("SET enable_external_access = true", "only one SELECT");
         assertRefused("SELECT 1; DROP VIEW ticks", "only one SELECT");
         assertRefused("SELECT 1; SELECT 2", "only one SELECT is allowed, not 2");
         assertRefused("ATTACH '" + folder + "/x.db'", "only one SELECT");
-        assertRefused("SELECT * FROM enable_logging(storage = 'file', storage_path = '" + folder + "/log')", "");
+        assertRefused("SELECT * FROM enable_logging(storage = 'file', storage_path = '" + folder + "/ticks')", "");
         assertRefused("SELECT prize FROM ticks", "prize");
         assertEquals(0, folder.toFile().list().length, "nothing was written");
+    }
+
+    @Test
+    void aTableOfAnotherVersionIsNeitherReadNorContinued() throws IOException {
+        Journal.open(history, HistoryTable.TRADES).close();
+        Files.writeString(folder.resolve("journal/trades/columns"), "number BIGINT");
+
+        String reason = "has the columns (number BIGINT), and this version needs (number BIGINT, match";
+        assertThatThrownBy(() -> query("FROM trades")).hasMessageContaining(reason);
+        assertThatThrownBy(() -> Journal.open(history, HistoryTable.TRADES)).hasMessageContaining(reason);
     }
 
     private void assertRefused(String sql, String reason) {

@@ -6,6 +6,7 @@ import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.history.table.TickSql;
 import dev.bourse.tables.DuckDb;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -16,9 +17,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
- * A database in memory with views of a history. It can read the history's folder only, and cannot change files or
+ * A database in memory with views of a history. It can read the history's tables only, and cannot change files or
  * settings. Methods block. Used by one thread at a time.
  */
 final class Sandbox implements AutoCloseable {
@@ -29,7 +31,10 @@ final class Sandbox implements AutoCloseable {
     private boolean reusable;
 
     /** @param writable files that a query may write */
-    Sandbox(HistoryFolder history, QueryLimits limits, List<String> writable) throws SQLException {
+    Sandbox(HistoryFolder history, QueryLimits limits, List<String> writable) throws SQLException, IOException {
+        for (HistoryTable table : HistoryTable.values()) {
+            history.requireColumns(table);
+        }
         this.history = history;
         this.limits = limits;
         reusable = writable.isEmpty();
@@ -113,8 +118,12 @@ final class Sandbox implements AutoCloseable {
     }
 
     private void lock(Statement statement, List<String> writable) throws SQLException {
-        statement.execute("SET allowed_directories = "
-                + HistorySql.list(List.of(history.path().toAbsolutePath().toString())));
+        // The folder also has snapshots of the order books, with hidden quantities.
+        List<String> tables = HistoryFolder.tables().stream()
+                .flatMap(table -> Stream.of(history.table(table), history.journal(table)))
+                .map(folder -> folder.toAbsolutePath().toString())
+                .toList();
+        statement.execute("SET allowed_directories = " + HistorySql.list(tables));
         if (!writable.isEmpty()) {
             statement.execute("SET allowed_paths = " + HistorySql.list(writable));
         }

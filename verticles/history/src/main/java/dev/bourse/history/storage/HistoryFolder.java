@@ -1,17 +1,21 @@
 package dev.bourse.history.storage;
 
 import dev.bourse.history.table.HistoryFiles;
+import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.history.table.Segments;
+import dev.bourse.shared.file.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +27,45 @@ import java.util.stream.Stream;
 public record HistoryFolder(Path path) {
     /** Sorts before all days with rows. */
     private static final String DAY_OF_TYPES = "0001-01-01";
+
+    private static final String COLUMNS = "columns";
+
+    /** The names of all tables with files. */
+    public static List<String> tables() {
+        return Stream.concat(Stream.of(HistoryTable.values()).map(HistoryTable::word), Stream.of(HistorySql.BARS))
+                .toList();
+    }
+
+    /**
+     * Notes the columns with which a table is written.
+     *
+     * @throws IOException if it has others already
+     */
+    void declare(HistoryTable table) throws IOException {
+        requireColumns(table);
+        Path folder = PrivateFiles.folder(journal(table.word()));
+        Files.move(
+                Files.writeString(folder.resolve(COLUMNS + ".part"), columns(table)),
+                folder.resolve(COLUMNS),
+                StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Fails if another version has written a table with other columns. Its rows would be skipped or misread. */
+    public void requireColumns(HistoryTable table) throws IOException {
+        Path file = journal(table.word()).resolve(COLUMNS);
+        String found = Files.exists(file) ? Files.readString(file) : "unknown";
+        if (!found.equals(columns(table)) && !journalNames(table.word()).isEmpty()) {
+            throw new IOException("the table " + table.word() + " in '" + path + "' has the columns (" + found
+                    + "), and this version needs (" + columns(table)
+                    + "); use the version that wrote it, or another folder");
+        }
+    }
+
+    private static String columns(HistoryTable table) {
+        return table.columns().stream()
+                .map(column -> column.name() + " " + column.type())
+                .collect(Collectors.joining(", "));
+    }
 
     /** The folder of a table's text files. */
     public Path journal(String table) {

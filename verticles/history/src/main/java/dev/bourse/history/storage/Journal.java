@@ -47,7 +47,8 @@ public final class Journal implements Closeable {
 
     /** Opens the newest file of a table and removes an incomplete end, or starts the first file. */
     public static Journal open(HistoryFolder history, HistoryTable table) throws IOException {
-        Path folder = PrivateFiles.folder(history.journal(table.word()));
+        history.declare(table);
+        Path folder = history.journal(table.word());
         List<String> names = history.journalNames(table.word());
         if (names.isEmpty()) {
             long first = history.lastConverted(table.word()) + 1;

@@ -76,7 +76,7 @@ public final class ParquetFiles {
     /** Deletes the days before {@code oldest}. Returns their number. */
     public int deleteBefore(LocalDate oldest) throws IOException {
         int deleted = 0;
-        for (String table : tables()) {
+        for (String table : HistoryFolder.tables()) {
             for (String day : history.days(table)) {
                 if (LocalDate.parse(day).isBefore(oldest)) {
                     delete(history.day(table, day));
@@ -89,11 +89,6 @@ public final class ParquetFiles {
 
     private static String format(String table) {
         return table.equals(HistorySql.BARS) ? BARS_FORMAT : FORMAT;
-    }
-
-    private static List<String> tables() {
-        return Stream.concat(Stream.of(HistoryTable.values()).map(HistoryTable::word), Stream.of(HistorySql.BARS))
-                .toList();
     }
 
     private void convert(HistoryTable table, String name) throws IOException, SQLException {
