@@ -56,6 +56,11 @@ public record Instrument(
                 && text.chars().allMatch(c -> c >= ' ' && c <= '~' && c != ',' && c != '"' && c != '\\');
     }
 
+    /** Whether Bourse calculates the instrument of this symbol from others, such as an index or a spread. */
+    public static boolean isDerived(String symbol) {
+        return symbol.startsWith("^");
+    }
+
     private static void check(boolean valid, String field, Object value, String allowed) {
         if (!valid) {
             throw new IllegalArgumentException(field + ": '" + value + "' is not allowed; allowed is " + allowed);

@@ -77,8 +77,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
         node.vertx().eventBus().consumer(reportAddress(node), this::answerReport);
         node.telemetry().health().ready("data", this::ready);
         counters.gauges(node.telemetry(), pipelines);
-        node.instruments()
-                .onChange((change, universe) -> pipelines.values().forEach(pipeline -> pipeline.follow(universe)));
+
         return started.compose(all -> node.ownership().register(DataGroup.NAME, this));
     }
 

@@ -7,7 +7,6 @@ import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.data.resume.PartitionRecovery;
 import dev.bourse.data.resume.PublishWindow;
 import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.instrument.Universe;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.HashMap;
@@ -26,7 +25,7 @@ final class PartitionPipeline implements LoggedSender.Owner {
     private final Owner owner;
     private final TickSender sender;
     private final PartitionBatcher batcher;
-    private final IndexTickReceiver index;
+    private final DerivedTickReceiver derived;
     /** Positions of the feeds at the previous owner. */
     private final Map<String, FeedPosition> resumed = new HashMap<>();
     /** Positions of the feeds at their release. */
@@ -83,17 +82,11 @@ final class PartitionPipeline implements LoggedSender.Owner {
                 feeds.size(),
                 counters);
         batcher.resume(recovery.sequences(), recovery.watermark());
-        this.index = new IndexTickReceiver(
+        this.derived = new DerivedTickReceiver(
                 node,
                 partition,
                 batcher,
-                recovery.position(IndexTickReceiver.NAME).orElse(FeedPosition.START));
-        follow(node.instruments().universe());
-    }
-
-    /** The instruments have changed. */
-    void follow(Universe universe) {
-        index.open(universe);
+                recovery.position(DerivedTickReceiver.NAME).orElse(FeedPosition.START));
     }
 
     PartitionBatcher batcher() {
@@ -195,7 +188,7 @@ final class PartitionPipeline implements LoggedSender.Owner {
      * @return whether all ticks were sent
      */
     Future<Boolean> release(long timeoutMillis) {
-        closing = index.close();
+        closing = derived.close();
         return drain(timeoutMillis).onComplete(all -> {
             closing = Future.join(closing, sender.close());
             feeds.forEach(feed -> feed.afterRelease(partition));
@@ -230,7 +223,7 @@ final class PartitionPipeline implements LoggedSender.Owner {
                 positions.put(feed.name(), position);
             }
         }
-        positions.put(IndexTickReceiver.NAME, index.position());
+        positions.put(DerivedTickReceiver.NAME, derived.position());
         return positions;
     }
 
@@ -248,7 +241,7 @@ final class PartitionPipeline implements LoggedSender.Owner {
                 feed.logged(partition, position);
             }
         }
-        index.logged(upTo.getOrDefault(IndexTickReceiver.NAME, FeedPosition.START));
+        derived.logged(upTo.getOrDefault(DerivedTickReceiver.NAME, FeedPosition.START));
     }
 
     @Override

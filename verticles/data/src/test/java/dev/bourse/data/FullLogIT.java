@@ -14,6 +14,7 @@ import dev.bourse.shared.log.LogEntry;
 import dev.bourse.shared.log.LogSlice;
 import dev.bourse.shared.message.BatchCodec;
 import dev.bourse.shared.message.TickBatch;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -176,34 +177,22 @@ final class FullLogIT {
     }
 
     @Test
-    void theIndexOfEachMinuteIsLoggedOnce() {
-        int id = await(test.node().instruments().add(new InstrumentDraft("^INDEX", 4, 0, 1, 1, 10_000_000)))
+    void eachTickOfADerivedTopicIsLoggedOnce() {
+        int id = await(test.node().instruments().add(new InstrumentDraft("^SPREAD", 4, 0, 1, 1, 0)))
                 .id();
         run("block");
-        JsonObject tick = new JsonObject()
-                .put("instrument", id)
-                .put("minute", 120_000L)
-                .put("time", 119_999L)
-                .put("price", 10_000_001L);
         Eventually.equal(1, () -> test.node().ownership().held(DataGroup.NAME).size());
+        JsonArray first = JsonArray.of(id, 119_999L, -5L, 0);
 
-        assertThat(ask(tick)).isEqualTo("ok");
-        assertThat(ask(tick)).isEqualTo("known");
-        assertThat(ask(tick.copy().put("minute", 60_000L))).isEqualTo("known");
-        assertThat(ask(tick.copy().put("minute", 180_000L).put("time", 179_999L)))
-                .isEqualTo("ok");
+        derive(JsonArray.of(first));
+        derive(JsonArray.of(first));
+        derive(JsonArray.of(JsonArray.of(id, 59_999L, 1L, 0), first, JsonArray.of(id, 179_999L, 7L, 0)));
+
         trim();
-        assertThat(ticks)
-                .containsExactly(
-                        new Tick("ABC", 1, 119_999, 10_000_001, 0), new Tick("ABC", 2, 179_999, 10_000_001, 0));
+        assertThat(ticks).containsExactly(new Tick("ABC", 1, 119_999, -5, 0), new Tick("ABC", 2, 179_999, 7, 0));
     }
 
-    private String ask(JsonObject tick) {
-        JsonObject answer = await(test.node()
-                .vertx()
-                .eventBus()
-                .<JsonObject>request(IndexTickReceiver.ADDRESS, tick)
-                .map(message -> message.body()));
-        return answer.getString("outcome");
+    private void derive(JsonArray derived) {
+        await(test.node().vertx().eventBus().request("derived.0", JsonObject.of("ticks", derived)));
     }
 }

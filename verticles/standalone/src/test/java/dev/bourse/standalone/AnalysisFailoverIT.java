@@ -128,11 +128,14 @@ class AnalysisFailoverIT {
             await(group.deploy(
                     started.node(),
                     Settings.of(Map.of(
-                            "state.checkpoint", "20ms",
-                            "state.window", "8",
-                            "state.index-grace", "5m",
-                            "classification.engines", String.join(",", ENGINES),
-                            "classification.model-payload", payload.toString()))));
+                            "state.checkpoint",
+                            "20ms",
+                            "state.window",
+                            "8",
+                            "classification.engines",
+                            String.join(",", ENGINES),
+                            "classification.model-payload",
+                            payload.toString()))));
         }
         return started;
     }
@@ -170,8 +173,7 @@ class AnalysisFailoverIT {
 
     /** Returns all instruments including the index. */
     private List<Instrument> assertSameIndex() {
-        Instrument index = node.instruments().universe().bySymbol("^INDEX").orElseThrow();
-        List<IndexTick> expected = ExpectedIndex.of(node.partitions(), instruments, index.id(), data::sent);
+        List<IndexTick> expected = ExpectedIndex.of(node.partitions(), instruments, data::sent);
         assertThat(expected).hasSizeGreaterThan(3);
         Eventually.equal(expected, data::index);
         return List.copyOf(node.instruments().universe().instruments());

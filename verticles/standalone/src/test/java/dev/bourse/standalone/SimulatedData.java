@@ -13,6 +13,7 @@ import dev.bourse.shared.message.BatchHeader;
 import dev.bourse.shared.message.TickBatch;
 import dev.bourse.shared.message.TickBatchBuilder;
 import dev.bourse.shared.message.TickFlags;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,15 +49,15 @@ final class SimulatedData {
         for (int partition = 0; partition < node.partitions().count(); partition++) {
             await(node.logs().ticks().open(partition, EPOCH));
             sent.put(partition, new ArrayList<>());
+            await(node.vertx()
+                    .eventBus()
+                    .<JsonObject>consumer(
+                            "derived." + partition,
+                            request -> node.vertx()
+                                    .executeBlocking(() -> addIndexTicks(request.body()))
+                                    .onSuccess(request::reply))
+                    .completion());
         }
-        await(node.vertx()
-                .eventBus()
-                .<JsonObject>consumer(
-                        "index.tick",
-                        request -> node.vertx()
-                                .executeBlocking(() -> addIndexTick(request.body()))
-                                .onSuccess(request::reply))
-                .completion());
     }
 
     /** Returns the ticks of the index so far. */
@@ -65,26 +66,28 @@ final class SimulatedData {
     }
 
     /** Adds the tick of each minute once, like the data group. */
-    private synchronized JsonObject addIndexTick(JsonObject request) {
-        long tickTime = request.getLong("time");
-        if (!index.isEmpty() && tickTime <= index.getLast().time()) {
-            return new JsonObject().put("outcome", "known");
+    private synchronized JsonObject addIndexTicks(JsonObject request) {
+        for (Object row : request.getJsonArray("ticks")) {
+            JsonArray values = (JsonArray) row;
+            IndexTick tick = new IndexTick(values.getLong(1), values.getLong(2));
+            if (index.isEmpty() || tick.time() > index.getLast().time()) {
+                int instrument = values.getInteger(0);
+                int partition = node.partitions().of(instrument);
+                TickBatchBuilder ticks = new TickBatchBuilder(1);
+                ticks.add(
+                        instrument,
+                        sequences.merge(instrument, 1L, Long::sum),
+                        tick.time(),
+                        tick.price(),
+                        0,
+                        TickFlags.TRADE,
+                        1);
+                write(partition, ticks, time - LATENESS);
+                publish(partition);
+                index.add(tick);
+            }
         }
-        int instrument = request.getInteger("instrument");
-        int partition = node.partitions().of(instrument);
-        TickBatchBuilder ticks = new TickBatchBuilder(1);
-        ticks.add(
-                instrument,
-                sequences.merge(instrument, 1L, Long::sum),
-                tickTime,
-                request.getLong("price"),
-                0,
-                TickFlags.TRADE,
-                1);
-        write(partition, ticks, time - LATENESS);
-        publish(partition);
-        index.add(new IndexTick(tickTime, request.getLong("price")));
-        return new JsonObject().put("outcome", "ok");
+        return new JsonObject();
     }
 
     /** Returns all batches of a partition so far. */

@@ -16,7 +16,6 @@ import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -29,7 +28,6 @@ final class StateEndpoint {
     private final StateQueries queries;
     private final BooleanSupplier upToDate;
     private final Supplier<BatchHeader> last;
-    private final LongSupplier index;
     private final Observers<StateBatch> observers;
     private final MessageConsumer<JsonObject> consumer;
     private final Optional<CacheWriter> cache;
@@ -38,7 +36,6 @@ final class StateEndpoint {
      * @param sequence the newest batch of states
      * @param upToDate whether the states are up to date. Until then, observers and queries are rejected
      * @param last the header of the newest batch
-     * @param index the newest price of the index
      */
     StateEndpoint(
             Node node,
@@ -47,14 +44,12 @@ final class StateEndpoint {
             long epoch,
             long sequence,
             BooleanSupplier upToDate,
-            Supplier<BatchHeader> last,
-            LongSupplier index) {
+            Supplier<BatchHeader> last) {
         this.number = partition.partition();
         this.partition = partition;
         this.queries = new StateQueries(partition, rules);
         this.upToDate = upToDate;
         this.last = last;
-        this.index = index;
         EventBus bus = node.vertx().eventBus();
         this.observers = new Observers<>(
                         bus,
@@ -95,7 +90,10 @@ final class StateEndpoint {
             return;
         }
         if (upToDate.getAsBoolean()) {
-            queries.answer(message, () -> partition.latest().batch(last.get()), index.getAsLong());
+            queries.answer(
+                    message,
+                    () -> partition.latest().batch(last.get()),
+                    last.get().watermark());
         } else {
             message.fail(Observers.NOT_READY, "partition " + number + " is not up to date yet, retry later");
         }

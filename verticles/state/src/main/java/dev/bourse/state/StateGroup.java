@@ -5,13 +5,9 @@ import dev.bourse.shared.cache.RedisCache;
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.cluster.PartitionOwner;
 import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.InstrumentChange;
-import dev.bourse.shared.instrument.InstrumentDraft;
-import dev.bourse.shared.instrument.Universe;
 import dev.bourse.shared.launch.Group;
 import dev.bourse.shared.telemetry.Health;
-import dev.bourse.state.index.IndexAssembler;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -44,12 +40,14 @@ public final class StateGroup implements Group {
     public Future<?> deploy(Node node, Settings settings) {
         RedisCache.open(node, CacheOptions.from(settings));
         Partitions owned = new Partitions(node, StateOptions.from(settings), new StateMetrics(node.telemetry()));
-        node.instruments().onChange(owned::changed);
+        node.instruments().onChange((change, universe) -> owned.changed(change));
         node.telemetry().gauge("state.partitions", "Partitions that this process owns", owned.verticles::size);
         node.telemetry().gauge("state.caught.up", "Partitions whose states are up to date", owned::upToDate);
         node.telemetry().gauge("state.lag", "Batches of ticks that are not applied yet", owned::lag);
         node.telemetry().health().ready("state", owned::status);
-        owned.ensureIndex(node.instruments().universe());
+        owned.context.runOnContext(own -> owned.derived.addMissing());
+        settings.follow(
+                StateOptions::topics, topics -> owned.context.runOnContext(own -> owned.derived.change(topics)));
         return node.ownership().register(name(), owned);
     }
 
@@ -68,11 +66,12 @@ public final class StateGroup implements Group {
         /** Whether the cluster keeps a log of ticks. */
         private final boolean logged;
 
-        private boolean indexRequested;
+        private final TopicInstruments derived;
 
         Partitions(Node node, StateOptions options, StateMetrics metrics) {
             this.node = node;
             this.options = options;
+            this.derived = new TopicInstruments(node, options.topics());
             this.metrics = metrics;
             this.context = node.vertx().getOrCreateContext();
             this.logged = node.logs().ticks().keeps();
@@ -104,6 +103,7 @@ public final class StateGroup implements Group {
             StateVerticle verticle = new StateVerticle(
                     node,
                     options,
+                    derived::topics,
                     metrics,
                     partition,
                     new StateTerm(
@@ -194,48 +194,20 @@ public final class StateGroup implements Group {
             return ready == epochs.size() ? Health.Status.up(reason) : Health.Status.down(reason);
         }
 
-        void changed(InstrumentChange change, Universe universe) {
+        void changed(InstrumentChange change) {
             switch (change) {
                 case InstrumentChange.Added added ->
                     of(added).forEach(verticle -> verticle.run(() -> verticle.addAll(List.of(added.instrument()))));
                 case InstrumentChange.Removed removed ->
                     of(removed).forEach(verticle -> verticle.run(() -> verticle.remove(removed.instrument())));
             }
-            ensureIndex(universe);
+            derived.addMissing();
         }
 
         private List<StateVerticle> of(InstrumentChange change) {
             StateVerticle verticle =
                     verticles.get(node.partitions().of(change.instrument().id()));
             return verticle == null ? List.of() : List.of(verticle);
-        }
-
-        /**
-         * Adds the index as an instrument. Waits for the first other instrument, so that the ids of the others do not
-         * depend on the start order.
-         */
-        void ensureIndex(Universe universe) {
-            if (indexRequested || universe.size() == 0) {
-                return;
-            }
-            indexRequested = true;
-            addIndex();
-        }
-
-        private void addIndex() {
-            if (node.instruments().universe().bySymbol(Instrument.INDEX).isPresent()) {
-                return;
-            }
-            node.instruments()
-                    .addAll(List.of(new InstrumentDraft(
-                            Instrument.INDEX, IndexAssembler.DECIMALS, 0, 1, 1, IndexAssembler.BASE)))
-                    .onFailure(failure -> {
-                        LOG.error(
-                                "state: the index was not added to the instruments, retrying in {} ms",
-                                RETRY_MILLIS,
-                                failure);
-                        node.vertx().setTimer(RETRY_MILLIS, over -> addIndex());
-                    });
         }
     }
 }

@@ -12,7 +12,6 @@ import dev.bourse.shared.log.LogSlice;
 import dev.bourse.shared.message.BatchCodec;
 import dev.bourse.shared.message.TickBatch;
 import dev.bourse.state.checkpoint.StateCheckpoint;
-import dev.bourse.state.index.IndexHistory;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;
 import io.vertx.core.Future;
@@ -42,12 +41,7 @@ final class StateHistory {
      * @param checkpoint the checkpoint, empty if there is none
      * @param sequence the batch of ticks after which the partition continues
      */
-    record Restored(
-            StatePartition partition,
-            IndexHistory index,
-            long watermark,
-            Optional<Checkpoint> checkpoint,
-            long sequence) {}
+    record Restored(StatePartition partition, long watermark, Optional<Checkpoint> checkpoint, long sequence) {}
 
     StateHistory(Node node, int partition, StateRules rules, StateMetrics metrics) {
         this.vertx = node.vertx();
@@ -115,10 +109,10 @@ final class StateHistory {
         for (Checkpoint checkpoint : found.newestFirst()) {
             if (checkpoint.sequence() <= limit) {
                 StatePartition restored = new StatePartition(partition, node.partitions(), rules);
-                IndexHistory index = new IndexHistory();
+
                 try {
-                    long watermark = StateCheckpoint.restore(checkpoint.bytes(), restored, index);
-                    return new Restored(restored, index, watermark, Optional.of(checkpoint), checkpoint.sequence());
+                    long watermark = StateCheckpoint.restore(checkpoint.bytes(), restored);
+                    return new Restored(restored, watermark, Optional.of(checkpoint), checkpoint.sequence());
                 } catch (IllegalArgumentException unreadable) {
                     // Usually the settings have changed. New states need no earlier ticks, so none count as lost.
                     beginAfter = head.first() - 1;
@@ -132,10 +126,6 @@ final class StateHistory {
             }
         }
         return new Restored(
-                new StatePartition(partition, node.partitions(), rules),
-                new IndexHistory(),
-                Long.MIN_VALUE,
-                Optional.empty(),
-                beginAfter);
+                new StatePartition(partition, node.partitions(), rules), Long.MIN_VALUE, Optional.empty(), beginAfter);
     }
 }

@@ -12,8 +12,8 @@ final class StateMetrics {
     private final Counter[] outcomes = new Counter[TickOutcome.values().length];
     private final Counter unknown;
     private final Counter missing;
-    private final Counter indexLate;
-    private final Counter indexIncomplete;
+    private final Counter derivedDropped;
+    private final Counter derivedUndefined;
     private final Counter checkpoints;
     private final Counter checkpointBytes;
     private final Counter unreadable;
@@ -33,10 +33,10 @@ final class StateMetrics {
         unknown = telemetry.counter("state.ticks.unknown", "Dropped ticks of unknown instruments");
         missing =
                 telemetry.counter("state.ticks.missing", "Ticks that never arrived, by gaps in their sequence numbers");
-        indexLate = telemetry.counter(
-                "state.index.late", "Parts of the index that arrived after their minute was published");
-        indexIncomplete =
-                telemetry.counter("state.index.incomplete", "Minutes of the index published without all partitions");
+        derivedDropped = telemetry.counter(
+                "state.derived.dropped", "Intervals that a partition dropped before the derived topics had used them");
+        derivedUndefined =
+                telemetry.counter("state.derived.undefined", "Intervals in which a derived topic had no value");
         checkpoints = telemetry.counter("state.checkpoints", "Stored checkpoints");
         checkpointBytes = telemetry.counter("state.checkpoint.bytes", "Bytes of stored checkpoints");
         unreadable = telemetry.counter("state.checkpoints.refused", "Checkpoints that could not be read");
@@ -92,9 +92,12 @@ final class StateMetrics {
         return new Reporter(counts);
     }
 
-    void indexCounts(long late, long incomplete) {
-        indexLate.add(late);
-        indexIncomplete.add(incomplete);
+    void derivedDropped(long intervals) {
+        derivedDropped.add(intervals);
+    }
+
+    void derivedUndefined() {
+        derivedUndefined.add(1);
     }
 
     /** Adds what a partition counted since the last report. Used by the partition's thread. */

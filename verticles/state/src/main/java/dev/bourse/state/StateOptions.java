@@ -6,6 +6,7 @@ import dev.bourse.shared.config.LayoutOptions;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.message.StateLayout;
 import dev.bourse.state.bar.BarRules;
+import dev.bourse.state.derived.DerivedTopics;
 import dev.bourse.state.instrument.StateRules;
 import java.time.Duration;
 import java.util.List;
@@ -16,14 +17,14 @@ import java.util.List;
  * @param rules how states are computed
  * @param windowBatches most batches of states in flight to classification, for each partition. If the window is full,
  *     ticks wait.
- * @param indexGrace how long a minute of the index waits for the last partitions
+ * @param topics the derived topics at the start
  * @param instrumentGrace how long ticks wait for an instrument that this process does not know yet
  * @param checkpointInterval time between two checkpoints of a partition, if there is a cluster that stores them
  */
 public record StateOptions(
         StateRules rules,
         int windowBatches,
-        Duration indexGrace,
+        DerivedTopics topics,
         Duration instrumentGrace,
         Duration checkpointInterval) {
     private static final int DEFAULT_WINDOW = 32;
@@ -34,11 +35,19 @@ public record StateOptions(
         return new StateOptions(
                 rules(settings),
                 settings.integer("state.window", DEFAULT_WINDOW, 1, 65_536),
-                settings.duration("state.index-grace", DEFAULT_GRACE, Duration.ofMillis(100), Duration.ofMinutes(5)),
+                topics(settings),
                 settings.duration(
                         "state.instrument-grace", DEFAULT_GRACE, Duration.ofMillis(100), Duration.ofMinutes(5)),
                 settings.duration(
                         "state.checkpoint", Duration.ofSeconds(5), Duration.ofMillis(10), Duration.ofMinutes(10)));
+    }
+
+    /** Reads the settings that can change while the group runs. */
+    static DerivedTopics topics(Settings settings) {
+        return new DerivedTopics(
+                settings.text("state.derived").orElse(""),
+                settings.duration("state.derived-interval", "1m", "1s", "1d"),
+                fault -> settings.fault("state.derived", fault));
     }
 
     private static StateRules rules(Settings settings) {

@@ -10,8 +10,6 @@ import dev.bourse.shared.message.StateColumns;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.StateLayout;
 import dev.bourse.state.bar.ScaledTrade;
-import dev.bourse.state.index.IndexAssembler;
-import dev.bourse.state.index.IndexPartial;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;
@@ -20,7 +18,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,19 +54,21 @@ final class StateQueries {
      * Answers a query, or rejects it with the reason.
      *
      * @param latest returns the newest record of each instrument
-     * @param index the newest price of the index, ABSENT if there is none
+     * @param watermark all ticks before this time are applied
      */
-    void answer(Message<JsonObject> message, Supplier<StateBatch> latest, long index) {
+    void answer(Message<JsonObject> message, Supplier<StateBatch> latest, long watermark) {
         JsonObject query = message.body();
         try {
             switch (query.getString("op", "")) {
                 case "latest" -> message.reply(latest.get());
                 case "bars" -> message.reply(bars(query));
-                case "state" -> message.reply(state(query, index));
+                case "state" -> message.reply(values(query));
+                case "closes" -> ClosesQuery.answer(message, partition, watermark);
                 default ->
                     message.fail(
                             400,
-                            "op: '" + query.getString("op") + "' is not allowed; allowed are latest, bars and state");
+                            "op: '" + query.getString("op")
+                                    + "' is not allowed; allowed are latest, bars, state and closes");
             }
         } catch (Rejection rejection) {
             message.fail(rejection.code(), rejection.getMessage());
@@ -102,8 +101,8 @@ final class StateQueries {
         }
     }
 
-    /** All values of one instrument. {@code index} is the newest price of the index, ABSENT if there is none. */
-    private JsonObject state(JsonObject query, long index) {
+    /** All values of one instrument. */
+    private JsonObject values(JsonObject query) {
         InstrumentState state = state(query);
         JsonObject answer = new JsonObject()
                 .put("instrument", state.instrument().id())
@@ -129,7 +128,6 @@ final class StateQueries {
         }
         answer.put("missing", state.missing()).put("fields", fields(record)).put("ticks", ticks);
         answer.put("indicators", indicators(state, record));
-        index(record, index).ifPresent(found -> answer.put("index", found));
         return answer;
     }
 
@@ -162,20 +160,6 @@ final class StateQueries {
         if (value != StateField.ABSENT) {
             fields.put(name, value);
         }
-    }
-
-    private static Optional<JsonObject> index(long[] record, long index) {
-        if (index == StateField.ABSENT || record[StateField.SESSION_OPEN.ordinal()] <= 0) {
-            return Optional.empty();
-        }
-        double universe = (double) (index - IndexAssembler.BASE) / IndexAssembler.BASE;
-        long own =
-                IndexPartial.returnSince(record[StateField.SESSION_OPEN.ordinal()], record[StateField.LAST.ordinal()]);
-        return Optional.of(new JsonObject()
-                .put("price", index)
-                .put("decimals", IndexAssembler.DECIMALS)
-                .put("return", universe)
-                .put("relative", own / 1e9 - universe));
     }
 
     private InstrumentState state(JsonObject query) {

@@ -11,12 +11,13 @@ import dev.bourse.shared.message.BatchHeader;
 import dev.bourse.shared.message.StateBatch;
 import dev.bourse.shared.message.TickBatch;
 import dev.bourse.state.checkpoint.StateCheckpoint;
-import dev.bourse.state.index.IndexHistory;
+import dev.bourse.state.derived.DerivedTopics;
 import dev.bourse.state.partition.StatePartition;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,19 +32,20 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
 
     private final Node node;
     private final StateOptions options;
+    private final Supplier<DerivedTopics> topics;
     private final StateMetrics metrics;
     private final int number;
     private final StateTerm term;
     private final StateHistory history;
+    private final TopicPublisher publisher;
     private final ArrayDeque<TickBatch> pending = new ArrayDeque<>();
     private StatePartition partition;
-    private IndexHistory indexHistory;
     private StateEndpoint endpoint;
     private StateMetrics.Reporter reporter;
     private BatchReceiver<TickBatch> receiver;
     private BatchSender<StateBatch> sender;
     private InstrumentGate gate;
-    private IndexCoordinator index;
+
     private @Nullable StateCheckpointer checkpointer;
     private long watermark = Long.MIN_VALUE;
     private boolean yielded;
@@ -52,12 +54,21 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     private boolean failoverRecorded;
 
     @SuppressWarnings("NullAway.Init") // fields that need Vert.x are set in start(), before any other call
-    StateVerticle(Node node, StateOptions options, StateMetrics metrics, int number, StateTerm term) {
+    StateVerticle(
+            Node node,
+            StateOptions options,
+            Supplier<DerivedTopics> topics,
+            StateMetrics metrics,
+            int number,
+            StateTerm term) {
         this.node = node;
         this.options = options;
+        this.topics = topics;
         this.metrics = metrics;
         this.number = number;
         this.term = term;
+        this.publisher =
+                new TopicPublisher(node, number, topics, options.rules().calendar(), metrics);
         this.history = new StateHistory(node, number, options.rules(), metrics);
     }
 
@@ -68,13 +79,10 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
 
     private Future<?> begin(StateHistory.Restored restored) {
         partition = restored.partition();
-        indexHistory = restored.index();
         watermark = restored.watermark();
         reporter = metrics.reporter(partition.counts());
-        index = new IndexCoordinator(
-                vertx, partition, indexHistory, node.partitions().count(), options.indexGrace(), metrics);
+
         gate = new InstrumentGate(vertx, node.partitions(), options.instrumentGrace(), this::knows, this::drain);
-        partition.forEach(state -> assembleIfIndex(state.instrument()));
         node.instruments().universe().instruments().forEach(this::add);
         removeUnlistedLater();
         sender = new BatchSender<>(
@@ -111,7 +119,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
                 node.telemetry().flow(),
                 this::received);
         receiver.caughtUpHandler(this::caughtUp);
-        return Future.all(sender.registered(), endpoint.registered(), receiver.registered(), index.start())
+        return Future.all(sender.registered(), endpoint.registered(), receiver.registered())
                 .onSuccess(ready -> started = true);
     }
 
@@ -123,8 +131,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
                 term.epoch(),
                 sequence,
                 () -> receiver.caughtUp(),
-                () -> sender.last(watermark),
-                () -> index.price());
+                () -> sender.last(watermark));
     }
 
     @Override
@@ -136,9 +143,10 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         stopped = true;
         started = false;
         gate.stop();
+        publisher.stop();
         pending.clear();
         Future<?> stored = checkpointer == null ? Future.succeededFuture() : checkpointer.stop();
-        return receiver.close().eventually(() -> Future.join(endpoint.close(), sender.close(), index.stop(), stored));
+        return receiver.close().eventually(() -> Future.join(endpoint.close(), sender.close(), stored));
     }
 
     /** Whether the partition has applied all ticks that existed when it started. Safe for all threads. */
@@ -169,13 +177,6 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     private void add(Instrument instrument) {
         if (node.partitions().of(instrument.id()) == number) {
             partition.add(instrument);
-            assembleIfIndex(instrument);
-        }
-    }
-
-    private void assembleIfIndex(Instrument instrument) {
-        if (instrument.symbol().equals(Instrument.INDEX)) {
-            index.startAssembling(instrument.id());
         }
     }
 
@@ -183,6 +184,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     void remove(Instrument instrument) {
         partition.remove(instrument.id());
         gate.removed(instrument.id());
+
         drain();
     }
 
@@ -249,11 +251,13 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         if (checkpointer != null && header.sequence() > sender.nextSequence()) {
             sender.skipTo(header.sequence());
         }
+        partition.closes().interval(topics.get().intervalMillis());
         StatePartition.Applied applied = partition.apply(ticks, sender.nextSequence());
         watermark = Math.max(watermark, header.watermark());
         endpoint.sent(sender.send(watermark, header.ingestedNanos(), applied::batch));
         reporter.report();
-        index.watermark(watermark);
+        metrics.derivedDropped(partition.closes().takeDropped());
+        publisher.watermark(watermark);
         receiver.acknowledge(ticks);
         if (checkpointer != null) {
             checkpointer.applied(ticks);
@@ -262,7 +266,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
 
     @Override
     public StateCheckpoint begin() {
-        return new StateCheckpoint(partition, watermark, indexHistory);
+        return new StateCheckpoint(partition, watermark);
     }
 
     @Override

@@ -53,6 +53,8 @@ class StateGroupIT {
     private static final long START = 1_700_000_000_000L;
     private static final long TIMEOUT_SECONDS = 30;
 
+    private static final Settings SETTINGS = Settings.of(Map.of());
+
     private static TestNode testNode;
     private static Node node;
     private static Context context;
@@ -64,7 +66,7 @@ class StateGroupIT {
         node = testNode.node();
         context = node.vertx().getOrCreateContext();
         acme = await(node.instruments().add(new InstrumentDraft("ACME", 2, 0, 1, 1, 0)));
-        await(new StateGroup().deploy(node, Settings.of(Map.of("state.index-grace", "100ms"))));
+        await(new StateGroup().deploy(node, SETTINGS));
     }
 
     @AfterAll
@@ -110,7 +112,6 @@ class StateGroupIT {
         assertThat(first.value(2, StateField.SESSION_HIGH)).isEqualTo(110);
         assertThat(inFlight(data)).isZero();
         assertQueriesAreAnswered(partition, first);
-        assertIndexIsPublished(data);
     }
 
     @Test
@@ -123,8 +124,7 @@ class StateGroupIT {
                 1,
                 0,
                 () -> false,
-                () -> new BatchHeader(unused, 1, 0, 0, 0, 0),
-                () -> StateField.ABSENT));
+                () -> new BatchHeader(unused, 1, 0, 0, 0, 0)));
         await(endpoint.registered());
         for (String op : List.of("latest", "bars", "state")) {
             JsonObject query =
@@ -236,35 +236,21 @@ class StateGroupIT {
                 .isEqualTo(400);
     }
 
-    /** Only one of 64 partitions has a part, so the minute is published at the end of the grace period. */
-    private void assertIndexIsPublished(BatchSender<TickBatch> data) throws Exception {
-        // The group adds the index itself, possibly after its start.
+    @Test
+    void derivedTopicsAreAddedAndRemovedWhileTheGroupRuns() {
+        assertThat(SETTINGS.live().apply(Map.of("state.derived", "^TWICE = 2 * ACME")))
+                .isEmpty();
         Eventually.equal(
-                true, () -> node.instruments().universe().bySymbol("^INDEX").isPresent());
-        Instrument index = node.instruments().universe().bySymbol("^INDEX").orElseThrow();
-        BlockingQueue<JsonObject> ticks = new LinkedBlockingQueue<>();
-        await(node.vertx()
-                .eventBus()
-                .<JsonObject>consumer("index.tick", request -> {
-                    ticks.add(request.body());
-                    request.reply(new JsonObject());
-                })
-                .completion());
-        BlockingQueue<JsonObject> values = new LinkedBlockingQueue<>();
-        await(node.vertx()
-                .eventBus()
-                .<JsonObject>consumer("shared.index", message -> values.add(message.body()))
-                .completion());
-        send(data, 4, START + 60_000, 120);
-        JsonObject value = values.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        assertThat(value)
-                .isEqualTo(new JsonObject().put("time", 1_700_000_039_999L).put("price", 10_500_000L));
-        assertThat(ticks.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS))
-                .isEqualTo(new JsonObject()
-                        .put("instrument", index.id())
-                        .put("minute", 1_700_000_040_000L)
-                        .put("time", 1_700_000_039_999L)
-                        .put("price", 10_500_000L));
+                true, () -> node.instruments().universe().bySymbol("^TWICE").isPresent());
+
+        assertThat(SETTINGS.live().apply(Map.of("state.derived", "^TWICE = 2 ACME")))
+                .singleElement()
+                .asString()
+                .contains("state.derived", "'ACME' is not allowed here");
+
+        assertThat(SETTINGS.live().apply(Map.of())).isEmpty();
+        Eventually.equal(
+                false, () -> node.instruments().universe().bySymbol("^TWICE").isPresent());
     }
 
     private static void send(BatchSender<TickBatch> data, long firstSequence, long time, long... prices) {

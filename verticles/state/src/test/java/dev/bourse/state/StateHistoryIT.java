@@ -14,7 +14,6 @@ import dev.bourse.shared.message.BatchCodec;
 import dev.bourse.shared.message.BatchHeader;
 import dev.bourse.shared.message.TickBatchBuilder;
 import dev.bourse.state.checkpoint.StateCheckpoint;
-import dev.bourse.state.index.IndexHistory;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;
 import java.util.List;
@@ -69,8 +68,8 @@ class StateHistoryIT {
     }
 
     private static byte[] written(Node node) {
-        StateCheckpoint checkpoint = new StateCheckpoint(
-                new StatePartition(PARTITION, node.partitions(), StateRules.DEFAULT), 0, new IndexHistory());
+        StateCheckpoint checkpoint =
+                new StateCheckpoint(new StatePartition(PARTITION, node.partitions(), StateRules.DEFAULT), 0);
         assertThat(checkpoint.step(1 << 16)).isTrue();
         return checkpoint.bytes();
     }

@@ -201,7 +201,6 @@ public final class FakeCluster implements InstrumentRegistry, Telemetry {
                                         .put(StateField.SESSION_VWAP.name(), 101_234_567)
                                         .put(StateField.AVERAGE_1M.name(), 101_000_000))
                         .put("sessionStart", 4_000)
-                        .put("index", new JsonObject().put("return", 0.01).put("relative", -0.015))
                         .put(
                                 "ticks",
                                 new JsonArray(List.of(

@@ -9,14 +9,6 @@ public final class WideDivision {
 
     private WideDivision() {}
 
-    /**
-     * Returns {@code value * factor / divisor}, rounded down. No argument is negative, the divisor is above 0, and the
-     * result must fit a long.
-     */
-    public static long multiplyDivide(long value, long factor, long divisor) {
-        return divide(Math.multiplyHigh(value, factor), value * factor, divisor);
-    }
-
     /** The quotient, rounded down. {@code upper} is not negative and below {@code divisor}. */
     static long divide(long upper, long lower, long divisor) {
         if (upper == 0 && lower >= 0) {

@@ -149,25 +149,6 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
         return bars;
     }
 
-    /** The newest close of the bars that start before {@code time}, or {@code fallback} if there is none. */
-    final long closeBefore(long time, long fallback) {
-        for (MutableBar bar : open.reversed()) {
-            if (bar.start < time && bar.close != MutableBar.NO_PRICE) {
-                return bar.close;
-            }
-        }
-        if (closed.size() > 0 && closed.newestStart() < time && closed.newestClose() != MutableBar.NO_PRICE) {
-            return closed.newestClose();
-        }
-        long before = fallback;
-        ClosedBars.Cursor cursor = closed.cursor();
-        MutableBar bar = new MutableBar();
-        while (cursor.next(bar) && bar.start < time) {
-            before = bar.close == MutableBar.NO_PRICE ? before : bar.close;
-        }
-        return before;
-    }
-
     /** The kept bars, oldest first. Changes to them take effect with {@link #replace}. */
     final List<MutableBar> unpack() {
         List<MutableBar> bars = new ArrayList<>();

@@ -138,11 +138,6 @@ public final class InstrumentBars {
         return Optional.empty();
     }
 
-    /** The newest close of the minutes that start before {@code time}, or {@code fallback} if there is none. */
-    public long closeBefore(long time, long fallback) {
-        return find(BarSize.MINUTE).orElseThrow().closeBefore(time, fallback);
-    }
-
     private Optional<BarSeries> find(BarSize size) {
         for (BarSeries series : all()) {
             if (series.size().equals(size)) {

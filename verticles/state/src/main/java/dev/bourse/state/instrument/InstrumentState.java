@@ -88,11 +88,6 @@ public final class InstrumentState {
         return trades.session().start();
     }
 
-    /** Open of the session that contains {@code time}, {@link StateField#ABSENT} if it is not known. */
-    public long sessionOpenAt(long time) {
-        return trades.session().openAt(time);
-    }
-
     /** Whether a split at this time or a later one was applied. */
     public boolean hasSplitSince(long time) {
         return units.hasSplitSince(time);

@@ -27,9 +27,6 @@ final class Session {
     private long end = Long.MIN_VALUE;
     private long priceCount;
     private long trades;
-    private long previousStart = Long.MAX_VALUE;
-    private long previousEnd = Long.MIN_VALUE;
-    private long previousOpen = StateField.ABSENT;
 
     /** Adds one trade, late or not. */
     void add(MarketCalendar calendar, long time, long price, long size, int flags) {
@@ -64,9 +61,6 @@ final class Session {
     }
 
     private void begin(MarketCalendar.Intervals days, long time) {
-        previousStart = start;
-        previousEnd = end;
-        previousOpen = range.open();
         start = days.start(time);
         end = days.end();
         priceCount = 0;
@@ -81,7 +75,6 @@ final class Session {
     void adjust(Ratio ofPrices, Ratio ofSizes) {
         range.adjust(ofPrices);
         prices.multiply(ofPrices);
-        previousOpen = ofPrices.times(previousOpen);
         BigInteger before = volume.value();
         volume.multiply(ofSizes);
         if (before.signum() > 0) {
@@ -93,17 +86,6 @@ final class Session {
     /** Start of the session, milliseconds since 1970. Only valid after the first trade. */
     long start() {
         return start;
-    }
-
-    /**
-     * The open of the session that contains {@code time}. Only the current and the previous session are known.
-     * Otherwise the result is ABSENT.
-     */
-    long openAt(long time) {
-        if (time >= start && time < end) {
-            return range.open();
-        }
-        return time >= previousStart && time < previousEnd ? previousOpen : StateField.ABSENT;
     }
 
     /** Writes the session's columns into a record that has its decimals. Averages are multiplied by {@code fine}. */
@@ -124,7 +106,7 @@ final class Session {
     }
 
     void write(StateBytesWriter out) {
-        out.putAll(start, end, priceCount, trades, previousStart, previousEnd, previousOpen);
+        out.putAll(start, end, priceCount, trades);
         range.write(out);
         prices.write(out);
         volume.write(out);
@@ -136,9 +118,6 @@ final class Session {
         end = in.getLong();
         priceCount = in.getLong();
         trades = in.getLong();
-        previousStart = in.getLong();
-        previousEnd = in.getLong();
-        previousOpen = in.getLong();
         range.read(in);
         prices.read(in);
         volume.read(in);

@@ -7,6 +7,7 @@ import dev.bourse.shared.message.StateLayout;
 import dev.bourse.shared.message.TickBatch;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.state.bar.MarketCalendar;
+import dev.bourse.state.derived.ClosingPrices;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.instrument.TickOutcome;
@@ -24,6 +25,7 @@ public final class StatePartition {
     private final StateLayout layout;
     private final int stride;
     private final MarketCalendar calendar;
+    private final ClosingPrices closes;
     private final TickCounts counts = new TickCounts();
     private @Nullable InstrumentState[] slots = new InstrumentState[16];
     /** The number of the batch of states with the last change of each slot. */
@@ -39,6 +41,7 @@ public final class StatePartition {
         this.partition = partition;
         this.partitions = partitions;
         this.rules = rules;
+        this.closes = new ClosingPrices(partitions);
         this.layout = rules.layout();
         this.stride = layout.stride();
         this.calendar = new MarketCalendar(rules.calendar());
@@ -50,6 +53,11 @@ public final class StatePartition {
 
     public StateLayout layout() {
         return layout;
+    }
+
+    /** The input of the derived topics. */
+    public ClosingPrices closes() {
+        return closes;
     }
 
     public TickCounts counts() {
@@ -90,6 +98,7 @@ public final class StatePartition {
             slots[slot] = null;
             size--;
             removals++;
+            closes.remove(instrument);
         }
     }
 
@@ -122,6 +131,7 @@ public final class StatePartition {
         InstrumentState changed = change(epoch, instrument, sequence, time, price, tickSize, flags);
         if (changed != null) {
             changed.write(record, 0);
+            closes.add(changed, flags, record, 0);
         }
         return changed != null;
     }
@@ -148,6 +158,7 @@ public final class StatePartition {
                     epoch, instrument, ticks.sequence(i), ticks.time(i), ticks.price(i), ticks.size(i), ticks.flags(i));
             if (changed != null) {
                 changed.write(records, applied * stride);
+                closes.add(changed, ticks.flags(i), records, applied * stride);
                 changedBy[partitions.slot(instrument)] = number;
                 instruments[applied++] = instrument;
             }

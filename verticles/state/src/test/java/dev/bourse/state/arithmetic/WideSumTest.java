@@ -82,7 +82,7 @@ class WideSumTest {
         BigInteger product = BigInteger.valueOf(value).multiply(BigInteger.valueOf(factor));
         long least = product.divide(BigInteger.valueOf(Long.MAX_VALUE)).longValue() + 1;
         long divisor = Math.max(seed, least);
-        assertThat(WideDivision.multiplyDivide(value, factor, divisor))
+        assertThat(WideDivision.divide(Math.multiplyHigh(value, factor), value * factor, divisor))
                 .isEqualTo(product.divide(BigInteger.valueOf(divisor)).longValueExact());
     }
 

@@ -10,10 +10,7 @@ import dev.bourse.shared.message.TickBatch;
 import dev.bourse.shared.message.TickBatchBuilder;
 import dev.bourse.shared.message.TickFlags;
 import dev.bourse.shared.partition.Partitions;
-import dev.bourse.state.index.IndexHistory;
-import dev.bourse.state.index.IndexPartial;
 import dev.bourse.state.instrument.StateRules;
-import dev.bourse.state.partition.PartitionSnapshot;
 import dev.bourse.state.partition.StatePartition;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,15 +30,13 @@ class StateCheckpointTest {
     private static final long START = 1_700_000_000_000L;
     private static final int INSTRUMENTS = 5;
     private static final int BATCHES = 60;
-    /** The number of batches that the stored checkpoint of version 1 includes. */
+    /** The number of batches that the stored checkpoint of version 2 includes. */
     static final int FIRST_BATCHES = 20;
 
-    /** A partition with its index history, and everything that it sends. */
+    /** A partition and everything that it sends. */
     static final class Run {
         private final StatePartition partition = new StatePartition(0, new Partitions(1), StateRules.DEFAULT);
-        private final IndexHistory index = new IndexHistory();
         private final List<byte[]> sent = new ArrayList<>();
-        private final List<IndexPartial> partials = new ArrayList<>();
         private long watermark = Long.MIN_VALUE;
 
         static Run empty() {
@@ -54,16 +49,16 @@ class StateCheckpointTest {
 
         static Run restored(byte[] checkpoint) {
             Run run = new Run();
-            run.watermark = StateCheckpoint.restore(checkpoint, run.partition, run.index);
+            run.watermark = StateCheckpoint.restore(checkpoint, run.partition);
             return run;
         }
 
         void apply(TickBatch ticks) {
+            partition.closes().interval(60_000);
             BatchHeader header = ticks.header();
             watermark = Math.max(watermark, header.watermark());
             BatchHeader own = new BatchHeader(0, 9, header.sequence(), watermark, header.ingestedNanos(), 0);
             sent.add(BatchCodec.encode(partition.apply(ticks).batch(own)));
-            partials.addAll(index.passed(partition, watermark, 0));
         }
 
         byte[] checkpoint() {
@@ -71,7 +66,7 @@ class StateCheckpointTest {
         }
 
         byte[] checkpoint(int step) {
-            StateCheckpoint checkpoint = new StateCheckpoint(partition, watermark, index);
+            StateCheckpoint checkpoint = new StateCheckpoint(partition, watermark);
             boolean written = checkpoint.step(step);
             while (!written) {
                 written = checkpoint.step(step);
@@ -86,7 +81,6 @@ class StateCheckpointTest {
         List<TickBatch> ticks = ticks(seed);
         Run original = Run.empty();
         ticks.subList(0, point).forEach(original::apply);
-        int partialsBefore = original.partials.size();
         Run successor = Run.restored(original.checkpoint());
         for (TickBatch batch : ticks.subList(point, BATCHES)) {
             original.apply(batch);
@@ -96,8 +90,6 @@ class StateCheckpointTest {
         assertThat(successor.sent)
                 .usingElementComparator(Arrays::compare)
                 .isEqualTo(original.sent.subList(point, BATCHES));
-        assertThat(successor.partials).isEqualTo(original.partials.subList(partialsBefore, original.partials.size()));
-        assertThat(successor.index.recent()).isEqualTo(original.index.recent());
         assertThat(successor.checkpoint()).isEqualTo(original.checkpoint());
     }
 
@@ -108,21 +100,13 @@ class StateCheckpointTest {
         assertThat(run.checkpoint(1)).isEqualTo(run.checkpoint());
     }
 
+    /** The files in {@code formats/2} must never change. A later format needs files of its own. */
     @Test
-    void theOlderFormatWithoutAWatermarkIsRead() {
-        Run run = Run.empty();
-        ticks(42).forEach(run::apply);
-        Run successor = Run.restored(PartitionSnapshot.write(run.partition));
-        assertThat(successor.watermark).isEqualTo(Long.MIN_VALUE);
-        assertThat(PartitionSnapshot.write(successor.partition)).isEqualTo(PartitionSnapshot.write(run.partition));
-    }
-
-    /** The files in {@code formats/1} must never change. A later format needs files of its own. */
-    @Test
-    void aPartitionContinuesFromACheckpointOfVersion1() throws IOException {
+    void aPartitionContinuesFromACheckpointOfVersion2() throws IOException {
         List<TickBatch> ticks = ticks(42);
         Run original = Run.empty();
         ticks.subList(0, FIRST_BATCHES).forEach(original::apply);
+
         Run successor = Run.restored(first("checkpoint"));
         assertThat(original.checkpoint()).isEqualTo(first("checkpoint"));
         original.sent.clear();
@@ -131,12 +115,10 @@ class StateCheckpointTest {
             successor.apply(batch);
         }
         assertThat(successor.sent).usingElementComparator(Arrays::compare).isEqualTo(original.sent);
-        Run alone = Run.restored(first("states"));
-        assertThat(PartitionSnapshot.write(alone.partition)).isEqualTo(first("states"));
     }
 
     private static byte[] first(String name) throws IOException {
-        try (InputStream in = StateCheckpointTest.class.getResourceAsStream("/formats/1/" + name + ".bin.gz")) {
+        try (InputStream in = StateCheckpointTest.class.getResourceAsStream("/formats/2/" + name + ".bin.gz")) {
             return new GZIPInputStream(Objects.requireNonNull(in, name)).readAllBytes();
         }
     }
@@ -144,10 +126,10 @@ class StateCheckpointTest {
     @Test
     void anUnknownVersionIsRejected() {
         byte[] later = Run.empty().checkpoint();
-        later[4] = 2;
+        later[4] = 3;
         assertThatThrownBy(() -> Run.restored(later))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("checkpoint version 2 is not known; known is 1");
+                .hasMessage("checkpoint version 3 is not known; known is 2");
     }
 
     static List<TickBatch> ticks(long seed) {

@@ -16,6 +16,7 @@ import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.Signal;
 import dev.bourse.web.market.InstrumentTable;
 import dev.bourse.web.market.MarketView;
+import dev.bourse.web.market.RowColumn;
 import dev.bourse.web.market.RowQuery;
 import dev.bourse.web.market.SignalLog;
 import dev.bourse.web.market.Sort;
@@ -29,6 +30,7 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the calls of {@code /v1/analysis}, described by the OpenAPI contract. Used on the clients' context, because
@@ -134,7 +137,12 @@ public final class RestApi {
         Future<List<Signal>> newest = owners.signals(instrument.id(), Optional.empty(), SIGNALS_OF_STATE)
                 .map(batch -> newestOfEachEngine(batch.signals()));
         return state.compose(
-                answer -> newest.map(newestSignals -> StateDocument.of(instrument, answer, newestSignals)));
+                answer -> newest.map(newestSignals -> StateDocument.of(instrument, answer, newestSignals, index())));
+    }
+
+    private @Nullable BigDecimal index() {
+        int slot = market.instruments().slot(Instrument.INDEX);
+        return slot < 0 ? null : market.decimal(slot, RowColumn.LAST);
     }
 
     private Future<JsonObject> candles(Vertx vertx, ApiRequest request) {

@@ -10,6 +10,7 @@ import dev.bourse.shared.message.StateField;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,12 +35,15 @@ final class StateDocument {
         this.decimals = fields.getLong(StateField.DECIMALS.name(), 0L);
     }
 
-    /** The document of an instrument's state, with the newest signal of each engine. */
-    static JsonObject of(Instrument instrument, JsonObject answer, List<Signal> signals) {
-        return new StateDocument(instrument, answer).write(signals);
+    /**
+     * The document of an instrument's state, with the newest signal of each engine. The price of the index is null
+     * before its first tick.
+     */
+    static JsonObject of(Instrument instrument, JsonObject answer, List<Signal> signals, @Nullable BigDecimal index) {
+        return new StateDocument(instrument, answer).write(signals, index);
     }
 
-    private JsonObject write(List<Signal> signals) {
+    private JsonObject write(List<Signal> signals, @Nullable BigDecimal index) {
         JsonObject document = Documents.head(instrument);
         put(document, "time", micros(fields.getLong(StateField.TIME.name())));
         document.put("session", session());
@@ -47,14 +51,23 @@ final class StateDocument {
         putFilled(document, "lastTrade", lastTrade());
         document.put("averages", averages());
         put(document, "indicators", answer.getJsonObject("indicators"));
-        JsonObject index = answer.getJsonObject("index");
-        if (index != null) {
-            JsonObject shown = new JsonObject();
-            put(shown, "return", index.getDouble("return"));
-            put(shown, "relative", index.getDouble("relative"));
-            document.put("index", shown);
-        }
+        putFilled(document, "index", comparedWith(index));
         return document.put("ticks", ticks()).put("signals", Documents.signals(signals));
+    }
+
+    /** The index starts each session at 1000. */
+    private JsonObject comparedWith(@Nullable BigDecimal index) {
+        BigDecimal open = value(StateField.SESSION_OPEN);
+        BigDecimal last = value(StateField.LAST);
+        if (index == null || open == null || last == null || open.signum() <= 0) {
+            return new JsonObject();
+        }
+        BigDecimal market = index.movePointLeft(3);
+        return JsonObject.of(
+                "return",
+                market.subtract(BigDecimal.ONE).doubleValue(),
+                "relative",
+                last.divide(open, MathContext.DECIMAL64).subtract(market).doubleValue());
     }
 
     private JsonObject session() {

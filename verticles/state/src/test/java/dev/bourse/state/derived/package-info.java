@@ -1,4 +1,4 @@
 @NullMarked
-package dev.bourse.state.index;
+package dev.bourse.state.derived;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,122 @@
+package dev.bourse.state;
+
+import dev.bourse.shared.bus.OwnerRequest;
+import dev.bourse.shared.bus.Stage;
+import dev.bourse.shared.calendar.TradingCalendar;
+import dev.bourse.shared.cluster.Node;
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.instrument.Universe;
+import dev.bourse.state.derived.DerivedTopics;
+import dev.bourse.state.derived.TopicCalculator;
+import dev.bourse.state.derived.TopicCalculator.DerivedTick;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Publishes the derived topics, if the index belongs to this partition. A round reads the closes of all partitions,
+ * calculates the topics, and has data log their ticks. Only the next round lets the partitions forget these closes. So
+ * a successor repeats at most one round, and data drops the ticks that it has. Used on the partition's context.
+ */
+final class TopicPublisher {
+    private static final Logger LOG = LoggerFactory.getLogger(TopicPublisher.class);
+
+    private final Node node;
+    private final int number;
+    private final Supplier<DerivedTopics> topics;
+    private final TopicCalculator calculator;
+    private final List<OwnerRequest<JsonObject>> requests = new ArrayList<>();
+    private long watermark = Long.MIN_VALUE;
+    private boolean busy;
+    private boolean stopped;
+
+    TopicPublisher(
+            Node node, int number, Supplier<DerivedTopics> topics, TradingCalendar calendar, StateMetrics metrics) {
+        this.node = node;
+        this.number = number;
+        this.topics = topics;
+        Set<String> reported = new HashSet<>();
+        this.calculator = new TopicCalculator(calendar, (symbol, reason) -> {
+            metrics.derivedUndefined();
+            if (reported.add(symbol + reason)) {
+                LOG.warn("state: {} has no value, because {}", symbol, reason);
+            }
+        });
+    }
+
+    /** This partition has all ticks before this time. Starts a round if an interval has ended. */
+    void watermark(long time) {
+        watermark = time;
+        DerivedTopics current = topics.get();
+        Universe universe = node.instruments().universe();
+        long interval = current.intervalMillis();
+        long next = Math.floorDiv(calculator.used(), interval) + 1;
+        if (busy || stopped || Math.floorDiv(time, interval) < next) {
+            return;
+        }
+        boolean responsible = universe.bySymbol(Instrument.INDEX)
+                .filter(index -> node.partitions().of(index.id()) == number)
+                .isPresent();
+        if (responsible
+                && current.symbols().stream()
+                        .allMatch(symbol -> universe.bySymbol(symbol).isPresent())) {
+            round(current, universe, next * interval);
+        }
+    }
+
+    void stop() {
+        stopped = true;
+        requests.forEach(OwnerRequest::close);
+    }
+
+    private void round(DerivedTopics current, Universe universe, long end) {
+        busy = true;
+        JsonObject query = JsonObject.of("op", "closes", "used", calculator.used(), "end", end);
+        Future.all(IntStream.range(0, node.partitions().count())
+                        .mapToObj(partition ->
+                                ask(Stage.STATES.query(partition), query).map(ClosesQuery::page))
+                        .toList())
+                .compose(pages -> node.vertx().executeBlocking(() -> calculator.calculate(current, pages.list())))
+                .compose(ticks -> send(ticks, universe))
+                .onComplete(ended -> {
+                    busy = false;
+                    requests.clear();
+                })
+                .onSuccess(logged -> watermark(watermark))
+                .onFailure(failure -> LOG.error("state: cannot calculate the derived topics", failure));
+    }
+
+    private Future<?> send(List<DerivedTick> ticks, Universe universe) {
+        Map<Integer, JsonArray> byPartition = new TreeMap<>();
+        for (DerivedTick tick : ticks) {
+            int id = universe.bySymbol(tick.symbol()).orElseThrow().id();
+            byPartition
+                    .computeIfAbsent(node.partitions().of(id), partition -> new JsonArray())
+                    .add(JsonArray.of(id, tick.time(), tick.price(), tick.flags()));
+        }
+        return Future.all(byPartition.entrySet().stream()
+                .map(rows -> ask("derived." + rows.getKey(), JsonObject.of("ticks", rows.getValue())))
+                .toList());
+    }
+
+    /** Repeats a request until it is answered, or until this publisher stops. */
+    private Future<JsonObject> ask(String address, JsonObject body) {
+        Promise<JsonObject> answer = Promise.promise();
+        if (!stopped) {
+            requests.add(new OwnerRequest<>(node.vertx(), address, () -> body, answer::tryComplete, () -> {}));
+            requests.getLast().ask();
+        }
+        return answer.future();
+    }
+}

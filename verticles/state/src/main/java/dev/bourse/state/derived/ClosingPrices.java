@@ -1,0 +1,196 @@
+package dev.bourse.state.derived;
+
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.StateField;
+import dev.bourse.shared.message.TickFlags;
+import dev.bourse.shared.partition.Partitions;
+import dev.bourse.state.instrument.InstrumentState;
+import dev.bourse.state.snapshot.StateBytesReader;
+import dev.bourse.state.snapshot.StateBytesWriter;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The closes of one partition's instruments, until the derived topics have used them. Only the first tick of an
+ * interval allocates. Times are milliseconds since 1970. Used by one thread.
+ */
+public final class ClosingPrices {
+    /** Intervals that wait at most: a day of minutes. Older ones are dropped and counted. */
+    static final int CAPACITY = 1_440;
+
+    /** Intervals in a page. */
+    private static final int PAGE = 8;
+
+    private final Partitions partitions;
+    private final NavigableSet<Long> waiting = new TreeSet<>();
+    private @Nullable Series[] slots = new Series[16];
+    private long since = Long.MIN_VALUE;
+    private long interval;
+    private long dropped;
+
+    /**
+     * All closes that end after {@code since} and up to {@code until}, and the last one of each instrument before them.
+     */
+    public record Page(long since, long until, List<Close> closes) {}
+
+    /** No closes yet. */
+    public ClosingPrices(Partitions partitions) {
+        this.partitions = partitions;
+    }
+
+    /** Sets the length of the next intervals. Until the first call, no closes are noted. */
+    public void interval(long millis) {
+        interval = millis;
+    }
+
+    /**
+     * Notes the state record of a tick, which starts at {@code at}. A cancellation has no effect before the next tick,
+     * because the interval of its trade may have been used already.
+     */
+    public void add(InstrumentState state, int flags, long[] records, int at) {
+        long last = records[at + StateField.LAST.ordinal()];
+        if (interval == 0 || last == StateField.ABSENT || TickFlags.kind(flags) == TickFlags.CANCEL) {
+            return;
+        }
+        Series series = series(state.instrument().id(), state.instrument().symbol());
+        Entry newest = series.entries.peekLast();
+        boolean setsPrice = TickFlags.isTrade(flags) && TickFlags.setsLast(flags);
+        if (newest != null && !setsPrice && newest.last == last) {
+            return;
+        }
+        long time = records[at + StateField.TIME.ordinal()];
+        if (newest == null || time >= newest.end) {
+            newest = open(series, Math.floorDiv(time, interval) * interval + interval);
+        }
+        newest.last = last;
+        newest.sessionOpen = records[at + StateField.SESSION_OPEN.ordinal()];
+        newest.decimals = state.scale().price();
+    }
+
+    /** Forgets an instrument. */
+    public void remove(int instrument) {
+        int slot = partitions.slot(instrument);
+        if (slot < slots.length) {
+            slots[slot] = null;
+        }
+    }
+
+    /**
+     * Forgets the closes up to {@code used}, and returns the next ones.
+     *
+     * @param watermark all ticks before this time have been added
+     */
+    public Page after(long used, long watermark) {
+        forget(used);
+        long until =
+                Math.min(watermark, waiting.stream().skip(PAGE - 1).findFirst().orElse(watermark));
+        List<Close> closes = all().stream()
+                .filter(series -> !Instrument.isDerived(series.symbol))
+                .flatMap(series -> series.entries.stream()
+                        .takeWhile(entry -> entry.end <= until)
+                        .map(entry -> entry.close(series.symbol)))
+                .toList();
+        return new Page(since, until, closes);
+    }
+
+    /** The number of intervals that were dropped since the last call. */
+    public long takeDropped() {
+        long count = dropped;
+        dropped = 0;
+        return count;
+    }
+
+    /** Writes the closes. */
+    public void write(StateBytesWriter out) {
+        List<Series> all = all();
+        out.putLong(since);
+        out.putInt(all.stream().mapToInt(series -> series.entries.size()).sum());
+        for (Series series : all) {
+            for (Entry entry : series.entries) {
+                out.putInt(series.instrument);
+                out.putText(series.symbol);
+                out.putLong(entry.end);
+                out.putLong(entry.last);
+                out.putLong(entry.sessionOpen);
+                out.putInt(entry.decimals);
+            }
+        }
+    }
+
+    /** Restores written closes into an empty object. */
+    public void read(StateBytesReader in) {
+        since = in.getLong();
+        for (int count = in.getInt(); count > 0; count--) {
+            Entry entry = open(series(in.getInt(), in.getText()), in.getLong());
+            entry.last = in.getLong();
+            entry.sessionOpen = in.getLong();
+            entry.decimals = in.getInt();
+        }
+    }
+
+    private Entry open(Series series, long end) {
+        Entry entry = new Entry(end);
+        series.entries.add(entry);
+        if (end <= since) {
+            series.forget(since);
+        } else if (waiting.add(end) && waiting.size() > CAPACITY) {
+            dropped++;
+            forget(waiting.first());
+        }
+        return entry;
+    }
+
+    private void forget(long used) {
+        since = Math.max(since, used);
+        waiting.headSet(since, true).clear();
+        all().forEach(series -> series.forget(since));
+    }
+
+    private Series series(int instrument, String symbol) {
+        int slot = partitions.slot(instrument);
+        if (slot >= slots.length) {
+            slots = Arrays.copyOf(slots, Math.max(slot + 1, 2 * slots.length));
+        }
+        Series series = slots[slot];
+        if (series == null) {
+            series = new Series(instrument, symbol, new ArrayDeque<>(2));
+            slots[slot] = series;
+        }
+        return series;
+    }
+
+    private List<Series> all() {
+        return Arrays.stream(slots).filter(Objects::nonNull).toList();
+    }
+
+    private record Series(int instrument, String symbol, ArrayDeque<Entry> entries) {
+        /** Keeps the last entry up to this time, because its price is still in force. */
+        void forget(long used) {
+            Entry inForce = entries.removeFirst();
+            while (!entries.isEmpty() && entries.getFirst().end <= used) {
+                inForce = entries.removeFirst();
+            }
+            entries.addFirst(inForce);
+        }
+    }
+
+    private static final class Entry {
+        private final long end;
+        private long last;
+        private long sessionOpen;
+        private int decimals;
+
+        Entry(long end) {
+            this.end = end;
+        }
+
+        Close close(String symbol) {
+            return new Close(symbol, end, last, sessionOpen, decimals);
+        }
+    }
+}
