@@ -22,7 +22,7 @@ record GroupCommands(List<String> flags) {
         List<String> flags = new ArrayList<>(
                 List.of("-Xmx" + heapMegabytes + "m", "-XX:+UseCompactObjectHeaders", "-XX:+ExitOnOutOfMemoryError"));
         if (Runtime.getRuntime().availableProcessors() < ENOUGH_PROCESSORS) {
-            flags.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+            flags.addAll(JavaCommand.QUICK_START);
         }
         return new GroupCommands(List.copyOf(flags));
     }

@@ -3,6 +3,7 @@ package dev.bourse.shared.process;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Command lines that start another JVM of the same JDK. The caller appends the program's arguments. */
 public final class JavaCommand {
@@ -19,7 +20,23 @@ public final class JavaCommand {
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow");
 
+    /**
+     * Makes a JVM of a test start with less processor time: one compiler, a simple collector, and no second check of
+     * classes and of the XML schema. Never for production.
+     */
+    public static final List<String> QUICK_START = List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-BytecodeVerificationRemote",
+            "-Dhazelcast.config.schema.validation.enabled=false");
+
     private JavaCommand() {}
+
+    /** The flags and {@link #QUICK_START}. */
+    public static String[] quick(String... flags) {
+        return Stream.concat(QUICK_START.stream(), Stream.of(flags)).toArray(String[]::new);
+    }
 
     /** Runs a main class from the class path of this JVM. */
     public static List<String> of(Class<?> main, String... flags) {

@@ -12,7 +12,7 @@ import org.assertj.core.api.Assertions;
 /** Waits until other threads or processes have reached an expected state. */
 public final class Eventually {
     private static final long TIMEOUT_SECONDS = 180;
-    private static final long CHECK_MILLIS = 5;
+    private static final long CHECK_MILLIS = 25;
 
     private Eventually() {}
 

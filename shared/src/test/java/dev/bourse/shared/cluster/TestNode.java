@@ -1,6 +1,7 @@
 package dev.bourse.shared.cluster;
 
 import dev.bourse.shared.config.Settings;
+import dev.bourse.shared.process.FreePorts;
 import dev.bourse.shared.telemetry.PrometheusTelemetry;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
@@ -46,10 +46,7 @@ public final class TestNode implements AutoCloseable {
 
     /** A cluster with a unique name. */
     public static TestCluster cluster() {
-        return new TestCluster(
-                "test-" + UUID.randomUUID(),
-                20_000 + ThreadLocalRandom.current().nextInt(20_000),
-                Map.of());
+        return new TestCluster("test-" + UUID.randomUUID(), FreePorts.firstOf(1) + 1, Map.of());
     }
 
     /**

@@ -36,7 +36,7 @@ final class GatewayProcess implements AutoCloseable {
     }
 
     static GatewayProcess start(Path folder, String... settings) throws IOException {
-        List<String> command = JavaCommand.of(GatewayApplication.class, "-Xmx512m", "-XX:TieredStopAtLevel=1");
+        List<String> command = JavaCommand.of(GatewayApplication.class, JavaCommand.quick("-Xmx512m"));
         command.addAll(List.of(
                 "--cluster.join=false",
                 "--management.port=0",

@@ -74,7 +74,8 @@ final class Command {
     /** Returns the command that runs a group's fat jar. */
     static String[] jar(String group, List<String> arguments) throws IOException {
         List<String> command = JavaCommand.of(
-                fatJar(group), "-Xmx512m", "-XX:+UseCompactObjectHeaders", "-XX:+ExitOnOutOfMemoryError");
+                fatJar(group),
+                JavaCommand.quick("-Xmx512m", "-XX:+UseCompactObjectHeaders", "-XX:+ExitOnOutOfMemoryError"));
         command.addAll(arguments);
         return command.toArray(String[]::new);
     }

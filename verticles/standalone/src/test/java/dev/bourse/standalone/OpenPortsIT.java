@@ -69,7 +69,7 @@ class OpenPortsIT {
 
     @BeforeAll
     static void startEverything() throws IOException {
-        List<String> command = JavaCommand.of(StandaloneApplication.class, "-Xmx768m", "-XX:TieredStopAtLevel=1");
+        List<String> command = JavaCommand.of(StandaloneApplication.class, JavaCommand.quick("-Xmx768m"));
         command.addAll(List.of("--exchange.port=" + EXCHANGE_PORT, "--participants.stocks=5"));
         for (String group :
                 List.of("management", "web", "gateway", "marketdata", "analytics", "history", "reporting")) {

@@ -30,7 +30,9 @@ final class Readme {
         Files.createSymbolicLink(folder.resolve(".bourse/gateway"), gateway);
         Path bourse = Files.writeString(
                 folder.resolve("bourse"),
-                "#!/bin/sh\nexec '" + String.join("' '", JavaCommand.of(StandaloneApplication.class)) + "' \"$@\"\n");
+                "#!/bin/sh\nexec '"
+                        + String.join("' '", JavaCommand.of(StandaloneApplication.class, JavaCommand.quick()))
+                        + "' \"$@\"\n");
         if (!bourse.toFile().setExecutable(true)) {
             throw new IOException(bourse + " cannot be made executable");
         }

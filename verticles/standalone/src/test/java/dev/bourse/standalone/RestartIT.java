@@ -151,7 +151,7 @@ class RestartIT {
     }
 
     private Running start(int rate) throws IOException {
-        List<String> command = JavaCommand.of(StandaloneApplication.class, "-Xmx768m", "-XX:TieredStopAtLevel=1");
+        List<String> command = JavaCommand.of(StandaloneApplication.class, JavaCommand.quick("-Xmx768m"));
         command.addAll(List.of(
                 "--exchange.port=" + exchangePort,
                 "--participants.stocks=" + STOCKS,

@@ -37,14 +37,14 @@ final class NaiveAuction {
     }
 
     private static long[] outcome(NaiveBook book, long price) {
-        long demand = book.buys.stream()
-                .filter(order -> order.price >= price)
-                .mapToLong(NaiveOrder::left)
-                .sum();
-        long supply = book.sells.stream()
-                .filter(order -> order.price <= price)
-                .mapToLong(NaiveOrder::left)
-                .sum();
+        long demand = 0;
+        for (NaiveOrder order : book.buys) {
+            demand += order.price >= price ? order.left() : 0;
+        }
+        long supply = 0;
+        for (NaiveOrder order : book.sells) {
+            supply += order.price <= price ? order.left() : 0;
+        }
         return new long[] {price, Math.min(demand, supply), demand - supply};
     }
 }

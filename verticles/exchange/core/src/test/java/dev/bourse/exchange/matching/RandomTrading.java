@@ -240,7 +240,7 @@ final class RandomTrading {
             if (level < 0 || order.price != prices[level]) {
                 endOfLevel(command, side, level, quantity, count);
                 level++;
-                compare(command, "price of level " + level, level < levels ? prices[level] : -1, order.price);
+                compare(command, "price of a level", level < levels ? prices[level] : -1, order.price);
                 quantity = 0;
                 count = 0;
             }
@@ -254,7 +254,7 @@ final class RandomTrading {
     }
 
     private void endOfLevel(int command, Side side, int level, long quantity, int count) {
-        if (level >= 0) {
+        if (level >= 0 && (quantities[level] != quantity || counts[level] != count)) {
             compare(command, "quantity of level " + level + " " + side, quantities[level], quantity);
             compare(command, "orders of level " + level + " " + side, counts[level], count);
         }

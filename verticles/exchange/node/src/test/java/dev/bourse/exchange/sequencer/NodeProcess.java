@@ -61,7 +61,7 @@ final class NodeProcess {
     /** Starts a node with a heap option and further arguments. */
     static NodeProcess start(Path directory, int node, int nodes, int port, String heap, String... more)
             throws IOException {
-        List<String> command = JavaCommand.of(NodeProcess.class, heap, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+        List<String> command = JavaCommand.of(NodeProcess.class, JavaCommand.quick(heap));
         command.addAll(
                 List.of(directory.toString(), String.valueOf(node), String.valueOf(nodes), String.valueOf(port)));
         command.addAll(List.of(more));
