@@ -1,5 +1,6 @@
 package dev.bourse.bench;
 
+import dev.bourse.bench.analyse.AnalyseBench;
 import dev.bourse.bench.cluster.ClusterBench;
 import dev.bourse.bench.cluster.EngineBench;
 import dev.bourse.bench.core.CoreBench;
@@ -44,11 +45,12 @@ public final class Benchmarks {
             case "gateway" -> GatewayBench.main(rest);
             case "reporting" -> ReportingBench.main(rest);
             case "history" -> HistoryBench.main(rest);
+            case "analyse" -> AnalyseBench.main(rest);
             case "jmh" -> Main.main(rest);
             default -> {
                 System.err.println("bourse: bench: '" + arguments[0]
                         + "' is not a benchmark; allowed are pipeline, cache, cluster, engines, scale, match, core,"
-                        + " sequencer, gateway, reporting, history and jmh");
+                        + " sequencer, gateway, reporting, history, analyse and jmh");
                 System.exit(2);
             }
         }

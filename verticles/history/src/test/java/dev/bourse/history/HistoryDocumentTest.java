@@ -1,7 +1,6 @@
 package dev.bourse.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.history.query.CsvRows;
 import dev.bourse.history.query.HistoryDatabase;
@@ -11,9 +10,8 @@ import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.Journal;
 import dev.bourse.history.storage.ParquetFiles;
 import dev.bourse.history.table.HistoryTable;
+import dev.bourse.shared.process.DocumentExamples;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -21,8 +19,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,16 +85,7 @@ class HistoryDocumentTest {
     }
 
     static List<String> queries() throws IOException {
-        return examples("```sql\n(.*?)```");
-    }
-
-    private static List<String> examples(String pattern) throws IOException {
-        Path document = Path.of(System.getProperty("bourse.root", "../..")).resolve("docs/history.md");
-        return Pattern.compile(pattern, Pattern.DOTALL)
-                .matcher(Files.readString(document))
-                .results()
-                .map((MatchResult example) -> example.group(1))
-                .toList();
+        return DocumentExamples.of("history.md", "sql");
     }
 
     @ParameterizedTest
@@ -113,26 +100,9 @@ class HistoryDocumentTest {
 
     @Test
     void theExampleForPandasPrintsTheVolumeOfTheTrade() throws IOException, InterruptedException {
-        assumeTrue(run("import pandas, pyarrow").code() == 0, "pandas and pyarrow are not installed");
+        String output = DocumentExamples.runWithPandas(
+                DocumentExamples.of("history.md", "python").getFirst(), folder);
 
-        Result result = run(examples("```python\n(.*?)```").getFirst());
-
-        assertThat(result.output()).contains("AERO01").contains("9.0");
-        assertThat(result.code()).isZero();
-    }
-
-    private record Result(int code, String output) {}
-
-    private static Result run(String program) throws IOException, InterruptedException {
-        try {
-            Process python = new ProcessBuilder("python3", "-c", program)
-                    .directory(folder.toFile())
-                    .redirectErrorStream(true)
-                    .start();
-            String output = new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return new Result(python.waitFor(), output);
-        } catch (IOException notInstalled) {
-            return new Result(-1, String.valueOf(notInstalled.getMessage()));
-        }
+        assertThat(output).contains("AERO01").contains("9.0");
     }
 }

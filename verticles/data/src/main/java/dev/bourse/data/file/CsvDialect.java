@@ -10,8 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * How a file with separated values is written. DuckDB can guess this too, but a few broken lines or decimal commas lead
- * it to another table without a word.
+ * How a file with separated values is written. It is found from the first lines, of which some may be titles or broken.
  *
  * @param skipped lines before the first row, the header included
  * @param names of the columns, numbers if there is no header

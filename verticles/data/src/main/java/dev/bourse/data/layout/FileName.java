@@ -2,11 +2,13 @@ package dev.bourse.data.layout;
 
 import java.time.LocalDate;
 import java.time.YearMonth;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What the name of a file says about its rows.
@@ -19,6 +21,9 @@ public record FileName(String path) {
     private static final Pattern EXTENSIONS =
             Pattern.compile("(?i)(\\.(csv|tsv|psv|txt|dat|json|jsonl|ndjson|parquet|pq|itch|gz|zst|zip))+$");
     private static final Pattern PARTITION = Pattern.compile("(?i)/(?:symbol|ticker)=([^/]+)/");
+
+    /** Capitals, or the number of an Asian stock that is no year or month. */
+    private static final Pattern WHOLE_SYMBOL = Pattern.compile("[A-Z]+|(?!19|20)[0-9]{4,6}");
 
     /** Dates, numbers, lengths of bars, and words for kinds of data. */
     private static final Pattern NO_SYMBOL = Pattern.compile("(?i)\\d{4}-\\d\\d-\\d\\d|(?<![a-z\\d])(\\d+(?!\\.[a-z])"
@@ -49,11 +54,20 @@ public record FileName(String path) {
             return partition.group(1);
         }
         return List.of(path.split("/")).reversed().stream()
-                .flatMap(
-                        name -> NO_SYMBOL.splitAsStream(EXTENSIONS.matcher(name).replaceFirst("")))
-                .map(words -> words.replaceAll("^[-_.,(^ ]+|[-_.,( ]+$", "").toUpperCase(Locale.ROOT))
-                .filter(words -> words.matches("[A-Z\\d].*") && !words.endsWith("="))
+                .flatMap(name -> candidates(EXTENSIONS.matcher(name).replaceFirst("")))
                 .findFirst()
+                .map(symbol -> symbol.toUpperCase(Locale.ROOT))
                 .orElse("UNKNOWN");
+    }
+
+    /** Words in upper case come first. */
+    private static Stream<String> candidates(String name) {
+        return WHOLE_SYMBOL.matcher(name).matches()
+                ? Stream.of(name)
+                : NO_SYMBOL
+                        .splitAsStream(name)
+                        .map(words -> words.replaceAll("^[-_.,(^ ]+|[-_.,( ]+$", ""))
+                        .filter(words -> words.matches("[A-Za-z0-9].*") && !words.endsWith("="))
+                        .sorted(Comparator.comparing(words -> words.matches(".*[a-z].*")));
     }
 }

@@ -14,6 +14,8 @@ public enum Role {
     DATE("date tradedate day dtyyyymmdd"),
     SYMBOL("symbol ticker sym symroot pair productid instrument instrumentname instid ric contract security stock"
             + " isin code coin asset market instrumentid name s"),
+    /** The class of a share, such as the B of BRK.B. */
+    SUFFIX("symsuffix"),
     PRICE("price tradeprice lastprice last px lastpx ltp rate p"),
     SIZE("size tradesize lastsize quantity qty lastqty sz shares amount tradevolume basevolume volume vol q v"),
     /** A size that is negative if the seller was the aggressor. */

@@ -83,10 +83,7 @@ public final class RowReader {
 
     private void emit(Shape shape, Row row, long origin, Consumer<FileTick> sink) {
         long nanos = shape.times.read(row);
-        int column = shape.layout.column(Role.SYMBOL);
-        int symbol = column == Layout.NONE
-                ? symbol(symbolBytes, 0, symbolBytes.length)
-                : symbol(row.bytes(), row.from(column), row.to(column));
+        int symbol = symbol(shape.layout, row);
         if (!shape.described) {
             describe(shape, row, nanos);
         }
@@ -104,6 +101,17 @@ public final class RowReader {
             tick.origin = origin;
             sink.accept(tick);
         }
+    }
+
+    private int symbol(Layout layout, Row row) {
+        int column = layout.column(Role.SYMBOL);
+        if (column != Layout.NONE && !row.has(layout.column(Role.SUFFIX))) {
+            return symbol(row.bytes(), row.from(column), row.to(column));
+        }
+        byte[] bytes = column == Layout.NONE
+                ? symbolBytes
+                : (row.text(column) + "." + row.text(layout.column(Role.SUFFIX))).getBytes(StandardCharsets.UTF_8);
+        return symbol(bytes, 0, bytes.length);
     }
 
     private int symbol(byte[] bytes, int from, int to) {

@@ -177,7 +177,7 @@ class AnalyseCommandTest {
                 "--calendar mars|calendar: 'mars' is not allowed",
                 "--price-decimals 30|--price-decimals: '30'",
                 "--zone Mars|--zone: 'Mars' is not allowed; allowed is a zone such as",
-                "--columns cost=3|with the roles [time, date, symbol, price,",
+                "--columns cost=3|with the roles [time, date, symbol,",
                 "--columns price=px|there is no column 'px' for price. The columns are timestamp, symbol, price, size",
                 "--partitions 0|partitions: '0' is not allowed; allowed is 1 to 4096",
                 "--set state.lookbacks=50|needs the lookback 20, and the states have [50]; add it to state.lookbacks",

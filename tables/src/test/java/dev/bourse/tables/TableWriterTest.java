@@ -1,0 +1,49 @@
+package dev.bourse.tables;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class TableWriterTest {
+    private static final List<Column> COLUMNS = List.of(Column.text("name"), Column.decimal("value"));
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void csvHasExactNumbersAndQuotesOnlyTheTextsThatNeedIt() throws IOException {
+        try (TableWriter table = TableFormat.CSV.create(folder, "t", COLUMNS)) {
+            table.text("BRK B").decimal(-5, 20).endRow();
+            table.text("a,\"b\"").decimal(TableWriter.ABSENT, 2).endRow();
+            table.text("")
+                    .pair("x", 150, 2)
+                    .pair("y", 0, 0)
+                    .decimal(new BigDecimal("1e20"))
+                    .endRow();
+        }
+
+        assertThat(Files.readAllLines(folder.resolve("t.csv")))
+                .containsExactly(
+                        "name,value",
+                        "BRK B,-0.00000000000000000005",
+                        "\"a,\"\"b\"\"\",",
+                        "x=1.50;y=0,100000000000000000000");
+    }
+
+    @Test
+    void aFullDiskIsReported() throws IOException {
+        assumeTrue(Files.exists(Path.of("/dev/full")), "there is no /dev/full");
+        Files.createSymbolicLink(folder.resolve("t.csv"), Path.of("/dev/full"));
+
+        assertThatThrownBy(TableFormat.CSV.create(folder, "t", COLUMNS)::close)
+                .hasMessageContaining("t.csv cannot be written");
+    }
+}
