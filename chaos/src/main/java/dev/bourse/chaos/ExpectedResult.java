@@ -28,6 +28,12 @@ record ExpectedResult(
     /** Short bars and their indicators, so that many of them pass each failover. */
     static final String INDICATORS = "state.indicators=rsi:3@2s,macd:2:4:2@2s,atr:3@100t,bollinger:3:2@100t";
 
+    /** A derived topic of each kind. */
+    static final String DERIVED = "state.derived=^SPREAD = S0000 - 0.5 * S0001; ^PAIR = S0002 / S0003;"
+            + " ^SECTOR = index(S000*) - ^INDEX; ^RATING = rating(S0004, *)";
+
+    static final String DERIVED_INTERVAL = "state.derived-interval=1s";
+
     /** The compared columns of a bar, by their names in the REST API. */
     static final List<String> BAR_COLUMNS =
             List.of("start", "open", "high", "low", "close", "volume", "buyVolume", "sellVolume", "vwap", "trades");
@@ -38,7 +44,18 @@ record ExpectedResult(
         int code = new CommandLine(new AnalyseCommand())
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(out))
-                .execute(file.toString(), "--out", folder.toString(), "--set", INDICATORS, "--warm-up", "0");
+                .execute(
+                        file.toString(),
+                        "--out",
+                        folder.toString(),
+                        "--set",
+                        INDICATORS,
+                        "--set",
+                        DERIVED,
+                        "--set",
+                        DERIVED_INTERVAL,
+                        "--warm-up",
+                        "0");
         if (code != 0) {
             throw new IllegalStateException("analyse ended with code " + code + ": " + out);
         }

@@ -34,7 +34,6 @@ final class Observer {
     private final @Nullable BatchHeader[] newest;
     private final Map<String, LongList> rows = new TreeMap<>();
     private long count;
-    private long index;
 
     /** The received signals of one partition. */
     private static final class Stream {
@@ -66,14 +65,13 @@ final class Observer {
     /**
      * The counts of an observer.
      *
-     * @param signals signals without those of the index
-     * @param index signals of the index, which {@code analyse} does not create
+     * @param signals number of signals
      * @param repeated batches that arrived by the event bus again, without those of a previous owner
      * @param stale batches of a previous owner
      * @param gaps number of times that batches had to be read from the log
      * @param missing batches that were no longer in the log
      */
-    record Count(long signals, long index, long repeated, long stale, long gaps, long missing) {}
+    record Count(long signals, long repeated, long stale, long gaps, long missing) {}
 
     /** Subscribes to all partitions. Completes when batches from all cluster members arrive here. */
     static Future<Observer> on(Node node) {
@@ -110,7 +108,7 @@ final class Observer {
             gaps += stream.gaps;
             missing += stream.missing;
         }
-        return new Count(count, index, repeated, stale, gaps, missing);
+        return new Count(count, repeated, stale, gaps, missing);
     }
 
     /** Asks the owners for the newest state of each symbol, as a row of {@code states.csv}. Blocks. */
@@ -203,12 +201,8 @@ final class Observer {
     private void apply(Stream stream, SignalBatch batch) {
         stream.applied = batch.header().sequence();
         for (Signal signal : batch.signals()) {
-            if (signal.symbol().equals(Instrument.INDEX)) {
-                index++;
-            } else {
-                count++;
-                rows.computeIfAbsent(signal.symbol(), symbol -> new LongList()).addHash(SignalRow.of(signal));
-            }
+            count++;
+            rows.computeIfAbsent(signal.symbol(), symbol -> new LongList()).addHash(SignalRow.of(signal));
         }
     }
 

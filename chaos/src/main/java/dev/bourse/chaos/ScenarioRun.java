@@ -4,6 +4,7 @@ import dev.bourse.shared.cluster.ClusterOptions;
 import dev.bourse.shared.cluster.Membership;
 import dev.bourse.shared.cluster.ProcessIdentity;
 import dev.bourse.shared.config.Settings;
+import dev.bourse.shared.process.FreePorts;
 import dev.bourse.shared.telemetry.PrometheusTelemetry;
 import dev.bourse.shared.time.Clock;
 import io.vertx.core.Future;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -69,7 +69,7 @@ final class ScenarioRun implements AutoCloseable {
         this.environment = environment;
         this.log = log;
         String name = "chaos-" + UUID.randomUUID();
-        int port = 20_000 + ThreadLocalRandom.current().nextInt(20_000);
+        int port = FreePorts.firstOf(1) + 1;
         Map<String, String> cluster = new LinkedHashMap<>();
         cluster.put("cluster.name", name);
         cluster.put("cluster.config", clusterXml.toAbsolutePath().toString());
@@ -110,6 +110,9 @@ final class ScenarioRun implements AutoCloseable {
         }
         if (List.of("state", "classification").contains(ClusterProcesses.group(process))) {
             settings.add("--" + ExpectedResult.INDICATORS);
+        }
+        if (ClusterProcesses.group(process).equals("state")) {
+            settings.addAll(List.of("--" + ExpectedResult.DERIVED, "--" + ExpectedResult.DERIVED_INTERVAL));
         }
         settings.add("--log.file=" + environment.disk().orElse(folder).resolve(process + "-own.log"));
         return settings;
@@ -267,8 +270,7 @@ final class ScenarioRun implements AutoCloseable {
         long timeoutSeconds = 3L * ticks.seconds() + 90;
         await.until(() -> observer.count().signals() >= expectedResult.signalCount(), timeoutSeconds);
         report("the results of " + ticks.seconds() + " s of ticks arrived " + (Clock.SYSTEM.millis() - feedStart)
-                + " ms after the first signal, with "
-                + observer.count().index() + " signals of the index");
+                + " ms after the first signal");
         // Repeated signals would arrive now. Restarted partitions answer after they are up to date.
         await.sleep(3_000);
         await.until(processes::allReady, RECOVERY_SECONDS);

@@ -107,9 +107,10 @@ class StartAllIT {
     private static String[] jar(String... arguments) throws Exception {
         List<String> command = JavaCommand.of(
                 Command.fatJar("standalone"),
-                "-Xmx96m",
-                "-Dbourse.root=" + Command.ROOT.toAbsolutePath(),
-                "-Dbourse.java-flags=-Xmx300m");
+                JavaCommand.quick(
+                        "-Xmx96m",
+                        "-Dbourse.root=" + Command.ROOT.toAbsolutePath(),
+                        "-Dbourse.java-flags=" + String.join(" ", JavaCommand.quick("-Xmx300m"))));
         command.addAll(List.of(arguments));
         return command.toArray(String[]::new);
     }

@@ -10,6 +10,7 @@ import dev.bourse.data.record.TickSink;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.state.StateOptions;
+import dev.bourse.state.derived.DerivedTopics;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.tables.TableFormat;
 import java.io.IOException;
@@ -155,7 +156,8 @@ public final class AnalyseCommand implements Callable<Integer> {
 
     private Analysis analysis(Path into, TableFormat as, StateRules rules, List<Engine> loaded, Recording recording)
             throws IOException {
-        return new Analysis(into, as, new Partitions(partitions), rules, loaded, recording);
+        DerivedTopics topics = StateOptions.from(Settings.of(asSettings())).topics();
+        return new Analysis(into, as, new Partitions(partitions), rules, topics, loaded, recording);
     }
 
     private static Analysis.Result apply(Recording.Cursor ticks, long most, Analysis analysis, Runnable refused)
@@ -191,6 +193,8 @@ public final class AnalyseCommand implements Callable<Integer> {
             FeedReport report, Analysis.Result result, double seconds, double readSeconds, double warmUpSeconds) {
         double sinceStart = ManagementFactory.getRuntimeMXBean().getUptime() / 1e3;
         var out = commandLine().getOut();
+        result.undefined()
+                .forEach((topic, reason) -> out.printf("note      %s has no value, because %s%n", topic, reason));
 
         out.printf(
                 Locale.ROOT,

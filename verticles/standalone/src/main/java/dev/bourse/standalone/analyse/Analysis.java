@@ -6,6 +6,7 @@ import dev.bourse.classification.partition.ClassificationPartition;
 import dev.bourse.data.file.Recording;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.partition.Partitions;
+import dev.bourse.state.derived.DerivedTopics;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.instrument.TickOutcome;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Applies ticks in the order of their time to the state and classification engines, and writes the results. The state
@@ -32,6 +34,7 @@ final class Analysis implements AutoCloseable {
     private final StatePartition[] states;
     private final ClassificationPartition[] classes;
     private final StateView view = new StateView();
+    private final DerivedTicks derived;
     private final long[] record;
     private final BarsTable barsTable;
     private final StatesTable statesTable;
@@ -39,8 +42,8 @@ final class Analysis implements AutoCloseable {
     private long[] sequences = new long[64];
     private long[] minuteEnds = new long[64];
 
-    /** Number of rows written. */
-    record Result(long bars, long states, long signals) {}
+    /** Number of rows written, and the reason for each derived topic without a value. */
+    record Result(long bars, long states, long signals, Map<String, String> undefined) {}
 
     /** @param recording has the instruments and their splits */
     Analysis(
@@ -48,6 +51,7 @@ final class Analysis implements AutoCloseable {
             TableFormat format,
             Partitions partitions,
             StateRules rules,
+            DerivedTopics topics,
             List<Engine> engines,
             Recording recording)
             throws IOException {
@@ -60,6 +64,12 @@ final class Analysis implements AutoCloseable {
             states[partition] = new StatePartition(partition, partitions, rules);
             classes[partition] = new ClassificationPartition(partitions, engines, rules.layout());
         }
+        this.derived = new DerivedTicks(
+                topics,
+                rules.calendar(),
+                recording.universe(),
+                Arrays.stream(states).map(StatePartition::closes).toList(),
+                this::tick);
         this.record = new long[rules.layout().stride()];
         this.barsTable = new BarsTable(directory, format, rules.bars());
         this.statesTable = new StatesTable(directory, format, rules.layout());
@@ -68,6 +78,7 @@ final class Analysis implements AutoCloseable {
 
     /** Returns false if the state has refused the tick. */
     boolean tick(int instrument, long time, long price, long size, int flags) {
+        derived.advance(time);
         int partition = partitions.of(instrument);
         if (instrument >= sequences.length || sequences[instrument] == 0) {
             addInstrument(instrument, partition);
@@ -86,6 +97,7 @@ final class Analysis implements AutoCloseable {
 
     /** Writes the last states and the remaining bars, sorted by symbol. */
     Result finish() {
+        Map<String, String> undefined = derived.finish();
         List<InstrumentState> all = new ArrayList<>();
         for (StatePartition partition : states) {
             partition.forEach(all::add);
@@ -93,7 +105,7 @@ final class Analysis implements AutoCloseable {
         all.sort(Comparator.comparing(state -> state.instrument().symbol()));
         all.forEach(this::writeState);
         all.forEach(state -> state.bars().forEach(barsTable));
-        return new Result(barsTable.rows(), statesTable.rows(), signalsTable.rows());
+        return new Result(barsTable.rows(), statesTable.rows(), signalsTable.rows(), undefined);
     }
 
     private void addInstrument(int id, int partition) {
@@ -103,12 +115,15 @@ final class Analysis implements AutoCloseable {
             minuteEnds = Arrays.copyOf(minuteEnds, grown);
         }
         minuteEnds[id] = Long.MIN_VALUE;
-        Instrument instrument = recording.universe().byId(id).orElseThrow();
+        Instrument instrument = recording.universe().byId(id).orElseGet(() -> derived.instrument(id));
         states[partition].add(instrument);
         InstrumentState state = states[partition].find(id).orElseThrow();
         state.bars()
                 .onEviction(new LaterSplits(
-                        state, recording.splits(instrument), rules.bars().indicators(), barsTable));
+                        state,
+                        Instrument.isDerived(instrument.symbol()) ? List.of() : recording.splits(instrument),
+                        rules.bars().indicators(),
+                        barsTable));
         classes[partition].add(instrument);
     }
 

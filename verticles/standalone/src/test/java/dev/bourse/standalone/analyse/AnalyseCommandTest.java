@@ -193,6 +193,16 @@ class AnalyseCommandTest {
     }
 
     @Test
+    void derivedTopicsHaveBarsAndOneWithoutAValueIsNamed() throws IOException {
+        Path file = Files.writeString(directory.resolve("ticks.csv"), CSV + "2024-01-05T14:59:00Z,BETA,10.50,1\n");
+
+        Run run = run(file.toString(), "--set", "state.derived=^SPREAD = ACME - BETA; ^TYPO = ACME-BETA");
+
+        assertThat(run.out()).contains("^TYPO has no value, because 'ACME-BETA' has no price");
+        assertThat(barsUpToTrades()).contains("^SPREAD,1d,1704412800000,-0.2500,0.5000,-0.2500,0.5000,0,2");
+    }
+
+    @Test
     void aMissingFileIsReported() {
         Run run = run(directory.resolve("nowhere.csv").toString());
         assertThat(run.code()).isEqualTo(1);
