@@ -31,7 +31,8 @@ class SettingsDocumentTest {
     private static final String STANDALONE = "standalone";
     private static final int PROCESSES = 10;
     /** Each feed reads its settings only if it is used. */
-    private static final List<String> ALL_FEEDS = List.of("--data.feed=exchange,file,generator,http,poll,tcp");
+    private static final List<String> ALL_FEEDS =
+            List.of("--data.feed=exchange,file,generator,http,poll,tcp,binance:A,coinbase:A,kraken:A");
 
     /** A setting, and its default in each process that reads it. */
     private record Row(Setting setting, Map<String, String> defaults) {}

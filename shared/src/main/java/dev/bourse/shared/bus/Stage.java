@@ -43,6 +43,11 @@ public enum Stage {
         return address(partition) + ".safe";
     }
 
+    /** Address at which data answers with the book of another venue. It exists while a feed follows the instrument. */
+    public static String venueBook(int instrument) {
+        return "books." + instrument;
+    }
+
     /** The name of this stage in addresses and metric labels. */
     public String word() {
         return word;

@@ -51,6 +51,16 @@ public final class ExactJson {
         }
     }
 
+    /** Parses any JSON value to maps, lists, strings, booleans and numbers. */
+    public static @Nullable Object parse(Buffer buffer) {
+        try (JsonParser parser = FACTORY.createParser(buffer.getBytes())) {
+            parser.nextToken();
+            return value(parser);
+        } catch (IOException failure) {
+            throw malformed("it is not JSON: " + firstLine(String.valueOf(failure.getMessage())));
+        }
+    }
+
     private static Map<String, @Nullable Object> object(JsonParser parser) throws IOException {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {

@@ -3,8 +3,10 @@ package dev.bourse.data;
 import dev.bourse.data.batch.OverflowPolicy;
 import dev.bourse.data.feed.ConfiguredFeeds;
 import dev.bourse.data.feed.Feed;
+import dev.bourse.shared.config.LatenessOptions;
 import dev.bourse.shared.config.Settings;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +17,7 @@ import java.util.Optional;
  * @param instruments the instruments to add
  * @param batches limits of the batches
  * @param whenFull what live feeds do if a partition has no room. Files, the exchange and the generator always wait
+ * @param lateness how late a trade may be before its vendor is notified
  * @param rejects options of the file of rejected records
  */
 public record DataOptions(
@@ -22,6 +25,7 @@ public record DataOptions(
         InstrumentOptions instruments,
         BatchOptions batches,
         OverflowPolicy whenFull,
+        Duration lateness,
         RejectionOptions rejects) {
 
     /**
@@ -59,6 +63,7 @@ public record DataOptions(
                         settings.integer("data.logged-batch", 2_048, 1, 65_536),
                         settings.integer("data.window", 64, 1, 4_096)),
                 settings.choice("data.when-full", OverflowPolicy.BLOCK),
+                LatenessOptions.from(settings).lateness(),
                 RejectionOptions.from(settings));
     }
 
@@ -74,12 +79,12 @@ public record DataOptions(
 
     /** The same options with other feeds. */
     DataOptions with(ConfiguredFeeds others) {
-        return new DataOptions(others, instruments, batches, whenFull, rejects);
+        return new DataOptions(others, instruments, batches, whenFull, lateness, rejects);
     }
 
     /** The same options with other instruments. */
     DataOptions with(InstrumentOptions others) {
-        return new DataOptions(configured, others, batches, whenFull, rejects);
+        return new DataOptions(configured, others, batches, whenFull, lateness, rejects);
     }
 
     /** Reads the options of the instruments. */

@@ -59,7 +59,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
         this.logMetrics = new LogMetrics(node.telemetry());
         this.lostLogDetector = new LostLogDetector(node, logMetrics);
         this.batchers = new PartitionBatchers(node.partitions(), () -> context.runOnContext(idle -> flush()));
-        this.feeds = new RunningFeeds(node, batchers, options.whenFull());
+        this.feeds = new RunningFeeds(node, batchers, options.whenFull(), options.lateness());
         this.instruments = new RegistryInstruments(
                 node.instruments(),
                 options.instruments().addUnknown(),

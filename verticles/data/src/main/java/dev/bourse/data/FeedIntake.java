@@ -5,6 +5,7 @@ import dev.bourse.data.batch.PartitionBatcher;
 import dev.bourse.data.batch.PartitionBatchers;
 import dev.bourse.data.feed.TickIntake;
 import dev.bourse.shared.time.Clock;
+import java.time.Duration;
 
 /**
  * Passes the ticks of one feed to the batchers, and remembers if one was refused. Runs on the context of the data
@@ -23,11 +24,13 @@ final class FeedIntake implements TickIntake {
     private final OverflowPolicy policy;
     private final PartitionBatchers batchers;
     private final Clock clock;
+    private final long latenessMillis;
     private long nowNanos;
     private int sinceClock = CLOCK_EVERY;
     private boolean refused;
 
-    FeedIntake(OverflowPolicy policy, PartitionBatchers batchers, Clock clock) {
+    FeedIntake(OverflowPolicy policy, PartitionBatchers batchers, Clock clock, Duration lateness) {
+        this.latenessMillis = lateness.toMillis();
         this.policy = policy;
         this.batchers = batchers;
         this.clock = clock;
@@ -46,6 +49,12 @@ final class FeedIntake implements TickIntake {
         }
         batchers.markDirty(partition);
         return Result.ACCEPTED;
+    }
+
+    @Override
+    public boolean recordTrade(int instrument, long time) {
+        PartitionBatcher batcher = batchers.batcherOf(instrument);
+        return batcher == null || batcher.recordTrade(instrument, time) <= latenessMillis;
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.bourse.shared.cluster.Node;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,7 @@ final class RunningFeeds {
     private final Node node;
     private final PartitionBatchers batchers;
     private final OverflowPolicy whenFull;
+    private final Duration lateness;
     /** Read by the health check and by reports on other threads. */
     private volatile List<Running> running = List.of();
 
@@ -30,7 +32,8 @@ final class RunningFeeds {
     private record Running(Feed feed, FeedIntake intake, FeedMetrics metrics) {}
 
     /** @param whenFull what feeds do that cannot wait for room */
-    RunningFeeds(Node node, PartitionBatchers batchers, OverflowPolicy whenFull) {
+    RunningFeeds(Node node, PartitionBatchers batchers, OverflowPolicy whenFull, Duration lateness) {
+        this.lateness = lateness;
         this.node = node;
         this.batchers = batchers;
         this.whenFull = whenFull;
@@ -85,7 +88,7 @@ final class RunningFeeds {
 
     private Future<Void> start(Feed feed, Context context, RegistryInstruments instruments, RejectionFile rejections) {
         OverflowPolicy policy = feed.waits() ? OverflowPolicy.BLOCK : whenFull;
-        FeedIntake intake = new FeedIntake(policy, batchers, node.clock());
+        FeedIntake intake = new FeedIntake(policy, batchers, node.clock(), lateness);
         return feed.start(new FeedContext(node, context, intake, instruments, rejections.of(feed.name())))
                 .onSuccess(started -> {
                     List<Running> more = new ArrayList<>(running);

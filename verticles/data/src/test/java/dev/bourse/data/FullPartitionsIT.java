@@ -144,8 +144,8 @@ final class FullPartitionsIT {
         collector.acknowledge();
         Eventually.equal((int) kept, collector::count);
         List<Tick> ticks = collector.ticks();
-        assertThat(ticks.getLast().price()).isEqualTo(TICKS * 1_000_000L);
-        assertThat(ticks.stream().mapToLong(Tick::size).sum()).isEqualTo(TICKS * 10_000L);
+        assertThat(ticks.getLast().price()).isEqualTo(TICKS * 100_000_000L);
+        assertThat(ticks.stream().mapToLong(Tick::size).sum()).isEqualTo(TICKS * 100_000_000L);
         assertThat(ticks.stream().map(Tick::sequence))
                 .containsExactlyElementsOf(
                         LongStream.rangeClosed(1, kept).boxed().toList());

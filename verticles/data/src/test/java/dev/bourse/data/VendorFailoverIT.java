@@ -33,7 +33,8 @@ final class VendorFailoverIT {
     private final TestCluster cluster = TestNode.cluster().with("cluster.partitions", "16");
 
     private static DataOptions run(TestNode node, String feed) {
-        Settings settings = Settings.of(Map.of("data.feed", feed, "data." + feed + ".address", "127.0.0.1:0"));
+        Settings settings = Settings.of(
+                Map.of("data.http.room-timeout", "1m", "data.feed", feed, "data." + feed + ".address", "127.0.0.1:0"));
         DataOptions options = DataOptions.from(settings);
         assertThat(settings.faults()).isEmpty();
         TestNode.await(node.node().vertx().deployVerticle(new DataVerticle(node.node(), options)));
@@ -130,7 +131,11 @@ final class VendorFailoverIT {
             List<Tick> expected = new ArrayList<>();
             for (long sequence = symbol == 0 ? SYMBOLS : symbol; sequence <= TICKS; sequence += SYMBOLS) {
                 expected.add(new Tick(
-                        name, expected.size() + 1, 1_700_000_000_000L + sequence, sequence * 1_000_000L, 10_000));
+                        name,
+                        expected.size() + 1,
+                        1_700_000_000_000L + sequence,
+                        sequence * 100_000_000L,
+                        100_000_000));
             }
             assertThat(all.stream().filter(tick -> tick.symbol().equals(name))).containsExactlyElementsOf(expected);
         }
@@ -202,6 +207,16 @@ final class VendorFailoverIT {
             assertThat(log.count()).isEqualTo(100);
             assertThat(post(other, plain.toString()).getInteger("accepted")).isEqualTo(100);
             assertThat(log.count()).isEqualTo(200);
+
+            // One of the processes forwards these lines. The owner of the instrument knows which trade is late.
+            String mixed = """
+                {"timestamp":1700000009,"symbol":"S1","kind":"quote","bid":1,"ask":2}
+                {"timestamp":1699999999,"symbol":"S1","price":1,"size":1}
+                {"timestamp":1699999990,"symbol":"S1","price":1,"size":1}
+                """;
+            assertThat(post(port, mixed).getJsonArray("late")).containsExactly(3);
+            assertThat(post(other, mixed).getJsonArray("late")).containsExactly(3);
+            assertThat(log.count()).isEqualTo(208);
         }
     }
 

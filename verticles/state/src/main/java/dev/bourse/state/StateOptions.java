@@ -1,5 +1,6 @@
 package dev.bourse.state;
 
+import dev.bourse.shared.config.LatenessOptions;
 import dev.bourse.shared.calendar.TradingCalendar;
 import dev.bourse.shared.config.CalendarOptions;
 import dev.bourse.shared.config.LayoutOptions;
@@ -55,8 +56,7 @@ public record StateOptions(
         int ticks = settings.integer("state.ticks", standard.ticks(), 2, 65_536);
         StateLayout layout = LayoutOptions.from(settings).layout();
         BarRules bars = bars(settings).with(layout.indicators());
-        Duration lateness = settings.duration(
-                "state.lateness", Duration.ofMillis(standard.latenessMillis()), Duration.ZERO, Duration.ofHours(1));
+        Duration lateness = LatenessOptions.from(settings).lateness();
         int shortTicks = settings.integer("state.exponential-short", standard.shortTicks(), 1, 1_000_000);
         int longTicks = settings.integer("state.exponential-long", standard.longTicks(), 2, 1_000_001);
         int buckets = settings.integer("state.window-buckets", standard.windowBuckets(), 6, 600);

@@ -5,6 +5,7 @@ import dev.bourse.shared.message.TickBatchBuilder;
 import dev.bourse.shared.message.TickFlags;
 import dev.bourse.shared.partition.Partitions;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -20,6 +21,7 @@ public final class PartitionBatcher {
     private final Sequences sequences;
     private final MergedTicks merged = new MergedTicks();
     private final BatcherCounters counters;
+    private final Map<Integer, Long> newestTrades = new HashMap<>();
     private long[] watermarks;
     /**
      * Positions of the feeds before the first merged tick. A batch without the merged ticks must not have later ones.
@@ -113,6 +115,11 @@ public final class PartitionBatcher {
      */
     public void watermark(int feed, long time) {
         watermarks[feed] = Math.max(watermarks[feed], time);
+    }
+
+    /** Records the time of a live trade, and returns how far it is behind the newest one of its instrument. */
+    public long recordTrade(int instrument, long time) {
+        return newestTrades.merge(instrument, time, Math::max) - time;
     }
 
     /** Whether ticks wait to be sent. */

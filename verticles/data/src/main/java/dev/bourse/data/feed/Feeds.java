@@ -1,13 +1,16 @@
 package dev.bourse.data.feed;
 
+import dev.bourse.data.venue.Venue;
 import dev.bourse.shared.config.Settings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Creates the feeds that {@code data.feed} names. */
 public final class Feeds {
@@ -26,10 +29,11 @@ public final class Feeds {
     public static List<Feed> configured(Settings settings, Optional<Feed> own) {
         Map<String, Feed> known = new TreeMap<>();
         ServiceLoader.load(Feed.class, Feeds.class.getClassLoader()).forEach(feed -> known.put(feed.name(), feed));
+        Venue.ALL.stream().map(VenueFeed::new).forEach(feed -> known.put(feed.name(), feed));
         own.ifPresent(feed -> known.put(feed.name(), feed));
         List<Feed> chosen = new ArrayList<>();
         for (String name : names(settings, own.map(Feed::name).orElse(DEFAULT))) {
-            Feed feed = known.get(name);
+            Feed feed = known.get(venueOf(name).orElse(name));
             if (feed == null) {
                 settings.fault(
                         SETTING,
@@ -43,6 +47,24 @@ public final class Feeds {
                 .filter(feed -> !chosen.contains(feed))
                 .forEach(feed -> settings.checkUnused(feed::configure));
         return List.copyOf(chosen);
+    }
+
+    /** The symbols in entries such as {@code coinbase:BTC-USD+ETH-USD}. An entry without any gives an empty symbol. */
+    static List<String> markets(Settings settings, String venue) {
+        return Stream.of(settings.text(SETTING, DEFAULT).split(","))
+                .map(String::strip)
+                .filter(entry -> venueOf(entry).equals(Optional.of(venue)))
+                .flatMap(entry -> Stream.of(entry.replaceFirst(venue + ":?", "").split("\\+", -1)))
+                .map(symbol -> symbol.toUpperCase(Locale.ROOT))
+                .distinct()
+                .toList();
+    }
+
+    private static Optional<String> venueOf(String entry) {
+        return Venue.ALL.stream()
+                .map(venue -> venue.profile().name())
+                .filter(name -> entry.equals(name) || entry.startsWith(name + ":"))
+                .findFirst();
     }
 
     /** The file in {@code data.feed}, empty if the setting is not a path. */
@@ -62,6 +84,8 @@ public final class Feeds {
     }
 
     private static boolean isPath(String value) {
-        return !value.contains(",") && (value.contains("/") || value.contains("\\") || value.contains("."));
+        return venueOf(value).isEmpty()
+                && !value.contains(",")
+                && (value.contains("/") || value.contains("\\") || value.contains("."));
     }
 }

@@ -11,7 +11,6 @@ import io.vertx.core.eventbus.MessageConsumer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 
 /**
  * Accepts ticks of one owned partition that vendors sent to other processes. Replies to a message when its ticks are in
@@ -21,10 +20,9 @@ final class ForwardedTickReceiver {
     private static final int BAD_REQUEST = 400;
     private static final int UNAVAILABLE = 503;
 
-    private final FeedContext context;
     private final VendorProgress progress;
     private final Consumer<Runnable> whenRoom;
-    private final LongConsumer onTick;
+    private final LiveIntake intake;
     private final MessageConsumer<Buffer> consumer;
     private final List<Job> unanswered = new ArrayList<>();
     private boolean closed;
@@ -32,6 +30,10 @@ final class ForwardedTickReceiver {
     private static final class Job {
         final ForwardedTicks ticks;
         final Message<Buffer> message;
+
+        /** The answer: the indexes of the ticks that are too late for their bars. */
+        final Buffer late = Buffer.buffer();
+
         int processed;
 
         Job(ForwardedTicks ticks, Message<Buffer> message) {
@@ -40,21 +42,17 @@ final class ForwardedTickReceiver {
         }
     }
 
-    /**
-     * @param whenRoom runs a task when there is room again
-     * @param onTick called with the time of each accepted tick
-     */
+    /** @param whenRoom runs a task when there is room again */
     ForwardedTickReceiver(
             FeedContext context,
             String feed,
             int partition,
             VendorProgress progress,
             Consumer<Runnable> whenRoom,
-            LongConsumer onTick) {
-        this.context = context;
+            LiveIntake intake) {
         this.progress = progress;
         this.whenRoom = whenRoom;
-        this.onTick = onTick;
+        this.intake = intake;
         this.consumer =
                 context.node().vertx().eventBus().consumer(TickForwarder.address(feed, partition), this::received);
     }
@@ -101,8 +99,7 @@ final class ForwardedTickReceiver {
         while (job.processed < job.ticks.ticks().size()) {
             Tick tick = job.ticks.ticks().get(job.processed);
             if (tick.sequence() > progress.accepted(vendor)) {
-                Result result = context.intake()
-                        .offer(tick.instrument(), 1, tick.time(), tick.price(), tick.size(), tick.flags());
+                Result result = intake.offer(tick.tick(), () -> job.late.appendInt(job.processed));
                 if (result == Result.FULL) {
                     whenRoom.accept(() -> proceed(job));
                     return;
@@ -112,7 +109,6 @@ final class ForwardedTickReceiver {
                     return;
                 }
                 progress.accept(vendor, tick.sequence());
-                onTick.accept(tick.time());
             }
             job.processed++;
         }
@@ -124,7 +120,7 @@ final class ForwardedTickReceiver {
     private boolean answered(Job job) {
         boolean safe = progress.logged(job.ticks.vendor()) >= job.ticks.last();
         if (safe) {
-            job.message.reply(null);
+            job.message.reply(job.late);
         }
         return safe;
     }

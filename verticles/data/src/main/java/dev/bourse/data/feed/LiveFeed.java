@@ -1,12 +1,12 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.feed.TickIntake.Result;
-import dev.bourse.data.format.TickFields;
 import dev.bourse.data.record.FeedReport;
 import dev.bourse.data.record.RecordCounters;
 import dev.bourse.data.record.RejectionListener;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.data.vendor.Vendor;
+import dev.bourse.data.vendor.VendorFields;
 import dev.bourse.data.vendor.VendorProgress;
 import dev.bourse.data.vendor.VendorRecordHandler;
 import dev.bourse.data.vendor.VendorTarget;
@@ -44,8 +44,8 @@ abstract class LiveFeed implements Feed {
     private RecordCounters counters = new RecordCounters(RejectionListener.NONE);
     private Vendor localVendor = new Vendor(VendorProgress.LOCAL_PREFIX, false);
     private @Nullable FeedContext context;
-    private @Nullable TickFields fields;
-    private @Nullable LiveWatermark watermark;
+    private @Nullable VendorFields fields;
+    private @Nullable LiveIntake intake;
     /** Null without a log, since a process that is alone owns all partitions. */
     private @Nullable VendorTickRouter router;
 
@@ -55,12 +55,12 @@ abstract class LiveFeed implements Feed {
     final VendorRecordHandler open(FeedContext feedContext) {
         context = feedContext;
         counters = new RecordCounters(feedContext.rejections());
-        LiveWatermark activeWatermark = new LiveWatermark(feedContext);
-        watermark = activeWatermark;
-        TickFields reading = NetworkFeeds.fields(feedContext.instruments());
+        LiveIntake activeIntake = new LiveIntake(feedContext);
+        intake = activeIntake;
+        VendorFields reading = NetworkFeeds.fields(feedContext.instruments());
         fields = reading;
         if (!feedContext.node().logs().ticks().keeps()) {
-            return new VendorRecordHandler(reading, counters, directTarget(feedContext, activeWatermark));
+            return new VendorRecordHandler(reading, counters, directTarget(activeIntake));
         }
         vendors.shareProgress();
         localVendor = new Vendor(
@@ -73,26 +73,20 @@ abstract class LiveFeed implements Feed {
                 name(),
                 localVendor,
                 this::whenRoom,
-                activeWatermark::onTick,
+                activeIntake,
                 (vendor, partition) -> forwarded(vendor));
         router = activeRouter;
         return new VendorRecordHandler(reading, counters, activeRouter);
     }
 
     /** Ticks wait if their partition is not acquired yet, since this takes only a moment. */
-    private static VendorTarget directTarget(FeedContext feedContext, LiveWatermark activeWatermark) {
-        return (vendor, sequence, instrument, time, price, size, flags) -> {
-            boolean taken = feedContext.intake().offer(instrument, 1, time, price, size, flags) == Result.ACCEPTED;
-            if (taken) {
-                activeWatermark.onTick(time);
-            }
-            return taken;
-        };
+    private static VendorTarget directTarget(LiveIntake activeIntake) {
+        return (vendor, sequence, tick, whenLate) -> activeIntake.offer(tick, whenLate) == Result.ACCEPTED;
     }
 
     /** Updates the time limit for ticks and the known symbols. Call before the records of each turn. */
     final void refresh() {
-        TickFields reading = fields;
+        VendorFields reading = fields;
         if (reading != null) {
             reading.refresh(context().node().clock().millis() + AHEAD_MILLIS);
         }
@@ -173,9 +167,9 @@ abstract class LiveFeed implements Feed {
 
     @Override
     public Future<Void> acquire(int partition, Optional<FeedPosition> after) {
-        LiveWatermark activeWatermark = watermark;
-        if (activeWatermark != null) {
-            activeWatermark.acquire(partition);
+        LiveIntake activeIntake = intake;
+        if (activeIntake != null) {
+            activeIntake.acquire(partition);
         }
         VendorTickRouter activeRouter = router;
         Future<Void> ready = activeRouter == null
@@ -186,9 +180,9 @@ abstract class LiveFeed implements Feed {
 
     @Override
     public Future<FeedPosition> release(int partition) {
-        LiveWatermark activeWatermark = watermark;
-        if (activeWatermark != null) {
-            activeWatermark.release(partition);
+        LiveIntake activeIntake = intake;
+        if (activeIntake != null) {
+            activeIntake.release(partition);
         }
         VendorTickRouter activeRouter = router;
         return activeRouter == null ? Future.succeededFuture(FeedPosition.START) : activeRouter.release(partition);
@@ -245,9 +239,9 @@ abstract class LiveFeed implements Feed {
 
     /** Stops what {@link #open} has started. */
     final void closed() {
-        LiveWatermark activeWatermark = watermark;
-        if (activeWatermark != null) {
-            activeWatermark.stop();
+        LiveIntake activeIntake = intake;
+        if (activeIntake != null) {
+            activeIntake.stop();
         }
     }
 

@@ -1,10 +1,9 @@
 package dev.bourse.data.feed;
 
-import dev.bourse.data.format.FormatOptions;
-import dev.bourse.data.format.TickFields;
 import dev.bourse.data.record.InstrumentDirectory;
 import dev.bourse.data.record.SymbolCache;
 import dev.bourse.data.vendor.Tokens;
+import dev.bourse.data.vendor.VendorFields;
 import dev.bourse.shared.config.HostPort;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.instrument.Instrument;
@@ -37,7 +36,7 @@ final class NetworkFeeds {
     /**
      * A parser for ticks of known symbols. The feed itself adds unknown ones, since that must not block the event loop.
      */
-    static TickFields fields(RegistryInstruments instruments) {
+    static VendorFields fields(RegistryInstruments instruments) {
         InstrumentDirectory known = new InstrumentDirectory() {
             @Override
             public Optional<Instrument> find(String symbol) {
@@ -55,7 +54,7 @@ final class NetworkFeeds {
             }
         };
         SymbolCache symbols = new SymbolCache(known);
-        return new TickFields(FormatOptions.of(known), symbols);
+        return new VendorFields(symbols);
     }
 
     private static boolean isLoopback(String host) {

@@ -1,7 +1,7 @@
 package dev.bourse.data.feed;
 
-import dev.bourse.data.format.TickFields;
 import dev.bourse.data.record.InstrumentDirectory;
+import dev.bourse.data.vendor.VendorFields;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.InstrumentDraft;
 import dev.bourse.shared.instrument.InstrumentRegistry;
@@ -90,7 +90,7 @@ public final class RegistryInstruments implements InstrumentDirectory {
 
     /** As {@link #add(String, int, int)}, with the default decimals. */
     public Future<Instrument> add(String symbol) {
-        return add(symbol, TickFields.PRICE_DECIMALS, TickFields.SIZE_DECIMALS);
+        return add(symbol, VendorFields.DECIMALS, VendorFields.DECIMALS);
     }
 
     /**

@@ -38,10 +38,12 @@ final class TickForwarder {
     private final Counter retries;
     private final ObjIntConsumer<Vendor> onLogged;
 
+    private record Waiting(Tick tick, Runnable whenLate) {}
+
     private static final class Channel {
         final Vendor vendor;
         final int partition;
-        final ArrayDeque<Tick> waiting = new ArrayDeque<>();
+        final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
         final Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE, ThreadLocalRandom.current());
         boolean inFlight;
 
@@ -75,12 +77,12 @@ final class TickForwarder {
     }
 
     /** Adds a tick. Returns false if too many are waiting. */
-    boolean offer(Vendor vendor, int partition, Tick tick) {
+    boolean offer(Vendor vendor, int partition, Tick tick, Runnable whenLate) {
         Channel channel = channels.computeIfAbsent(key(vendor, partition), key -> new Channel(vendor, partition));
         if (channel.waiting.size() >= MOST_WAITING) {
             return false;
         }
-        channel.waiting.add(tick);
+        channel.waiting.add(new Waiting(tick, whenLate));
         if (!channel.inFlight) {
             channel.inFlight = true;
             context.context().runOnContext(endOfTurn -> next(channel));
@@ -101,23 +103,28 @@ final class TickForwarder {
             channels.remove(key(channel.vendor, channel.partition));
             return;
         }
-        List<Tick> ticks = new ArrayList<>();
+        List<Waiting> ticks = new ArrayList<>();
         while (!channel.waiting.isEmpty() && ticks.size() < MOST_IN_MESSAGE) {
             ticks.add(channel.waiting.remove());
         }
-        send(channel, new ForwardedTicks(channel.vendor.name(), ticks));
+        send(channel, ticks);
     }
 
-    private void send(Channel channel, ForwardedTicks ticks) {
+    private void send(Channel channel, List<Waiting> sent) {
+        ForwardedTicks ticks = new ForwardedTicks(
+                channel.vendor.name(), sent.stream().map(Waiting::tick).toList());
         context.node()
                 .vertx()
                 .eventBus()
-                .request(
+                .<Buffer>request(
                         address(feed, channel.partition),
                         Buffer.buffer(ticks.toBytes()),
                         new DeliveryOptions().setSendTimeout(ANSWER_MILLIS))
                 .onComplete(
                         answer -> {
+                            for (int at = 0; at < answer.body().length(); at += Integer.BYTES) {
+                                sent.get(answer.body().getInt(at)).whenLate().run();
+                            }
                             channel.pauses.reset();
                             forwarded.add(ticks.ticks().size());
                             channel.vendor.logged(channel.partition, ticks.last());
@@ -126,7 +133,7 @@ final class TickForwarder {
                         },
                         absent -> {
                             retries.increment();
-                            context.node().vertx().setTimer(channel.pauses.nextMillis(), again -> send(channel, ticks));
+                            context.node().vertx().setTimer(channel.pauses.nextMillis(), again -> send(channel, sent));
                         });
     }
 

@@ -20,6 +20,9 @@ public interface TickIntake {
      */
     Result offer(int instrument, long firstSequence, long time, long price, long size, int flags);
 
+    /** Records the time of a trade that was accepted. Returns false if the trade is too late for its bar. */
+    boolean recordTrade(int instrument, long time);
+
     /** The feed will send no more ticks of this partition from before {@code time}, except late ones. */
     void watermark(int partition, long time);
 

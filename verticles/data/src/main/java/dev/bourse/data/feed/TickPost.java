@@ -142,6 +142,7 @@ final class TickPost {
                 .put("repeated", body.repeated())
                 .put("rejected", body.rejected())
                 .put("lastSequence", body.vendor().lastSequence())
+                .put("late", body.late())
                 .put("faults", faults);
     }
 

@@ -1,6 +1,7 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.feed.TickIntake.Result;
+import dev.bourse.data.record.LiveTick;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.data.vendor.ForwardedTicks.Tick;
 import dev.bourse.data.vendor.Vendor;
@@ -13,7 +14,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.function.ObjIntConsumer;
 
 /**
@@ -26,7 +26,7 @@ final class VendorTickRouter implements VendorTarget {
     private final Vendor localVendor;
     private final TickForwarder forwarder;
     private final Consumer<Runnable> whenRoom;
-    private final LongConsumer onTick;
+    private final LiveIntake intake;
     private final Map<Integer, VendorProgress> own = new HashMap<>();
     private final Map<Integer, ForwardedTickReceiver> receivers = new HashMap<>();
     private final Set<Integer> leaving = new HashSet<>();
@@ -41,44 +41,43 @@ final class VendorTickRouter implements VendorTarget {
             String feed,
             Vendor localVendor,
             Consumer<Runnable> whenRoom,
-            LongConsumer onTick,
+            LiveIntake intake,
             ObjIntConsumer<Vendor> onLogged) {
         this.context = context;
         this.feed = feed;
         this.localVendor = localVendor;
         this.whenRoom = whenRoom;
-        this.onTick = onTick;
+        this.intake = intake;
         this.forwarder = new TickForwarder(context, feed, onLogged);
     }
 
     @Override
-    public boolean offer(Vendor vendor, long sequence, int instrument, long time, long price, long size, int flags) {
+    public boolean offer(Vendor vendor, long sequence, LiveTick tick, Runnable whenLate) {
         if (sequence != VendorRecordHandler.UNNUMBERED) {
-            return route(vendor, sequence, instrument, time, price, size, flags);
+            return route(vendor, sequence, tick, whenLate);
         }
         long own = localVendor.lastSequence() + 1;
-        boolean taken = route(localVendor, own, instrument, time, price, size, flags);
+        boolean taken = route(localVendor, own, tick, whenLate);
         if (taken) {
             localVendor.lastSequence(own);
         }
         return taken;
     }
 
-    private boolean route(Vendor vendor, long sequence, int instrument, long time, long price, long size, int flags) {
-        int partition = context.node().partitions().of(instrument);
+    private boolean route(Vendor vendor, long sequence, LiveTick tick, Runnable whenLate) {
+        int partition = context.node().partitions().of(tick.instrument());
         VendorProgress progress = own.get(partition);
         boolean taken;
         if (leaving.contains(partition)) {
             return false;
         } else if (progress == null || forwarder.isForwarding(vendor, partition)) {
-            taken = forwarder.offer(vendor, partition, new Tick(sequence, instrument, time, price, size, flags));
+            taken = forwarder.offer(vendor, partition, new Tick(sequence, tick), whenLate);
         } else if (sequence <= progress.accepted(vendor.name())) {
             taken = true;
         } else {
-            taken = context.intake().offer(instrument, 1, time, price, size, flags) == Result.ACCEPTED;
+            taken = intake.offer(tick, whenLate) == Result.ACCEPTED;
             if (taken) {
                 progress.accept(vendor.name(), sequence);
-                onTick.accept(time);
             }
         }
         if (taken && (progress == null || sequence > progress.logged(vendor.name()))) {
@@ -92,7 +91,7 @@ final class VendorTickRouter implements VendorTarget {
         VendorProgress progress = new VendorProgress(after);
         own.put(partition, progress);
         ForwardedTickReceiver receiver =
-                new ForwardedTickReceiver(context, feed, partition, progress, whenRoom, onTick);
+                new ForwardedTickReceiver(context, feed, partition, progress, whenRoom, intake);
         receivers.put(partition, receiver);
         return receiver.registered();
     }

@@ -71,6 +71,10 @@ public enum RecordVerdict {
     OVERFILLED(Kind.REJECTED, "overfilled"),
     /** The table of open orders is full, so the order cannot be tracked. */
     ORDERS_FULL(Kind.REJECTED, "orders_full"),
+    /** The side is neither buy nor sell. */
+    SIDE(Kind.REJECTED, "side"),
+    /** The shares of a split are not whole numbers in the allowed range. */
+    RATIO(Kind.REJECTED, "ratio"),
     /** The sequence of a vendor is not a number, or earlier ones are missing. */
     SEQUENCE(Kind.REJECTED, "sequence");
 

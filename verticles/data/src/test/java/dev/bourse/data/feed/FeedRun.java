@@ -121,6 +121,11 @@ final class FeedRun {
         }
 
         @Override
+        public boolean recordTrade(int instrument, long time) {
+            return true;
+        }
+
+        @Override
         public void watermark(int partition, long time) {}
 
         @Override

@@ -115,13 +115,13 @@ final class HostileVendorsIT {
             assertThat(client.lines(2)).containsExactly("WELCOME 0", "ACK 0");
             client.send("""
                 T 1 1000 ABC
-                T 1 1000 ABC -1.5 10
+                T 1 1000 ABC 1e30 10
                 T 2 1000 ABC 1.5 -10
                 T 3 1000 NONE 1.5 10
-                T 4 1000 ABC 1.5e3 10
+                T 4 1000 ABC 1,5 10
                 T 5 yesterday ABC 1.5 10
                 T x 1000 ABC 1.5 10
-                T 6 1000 ABC 1.505 10
+                T 6 1000 ABC 1e-25 10
                 T 7 1000 ^INDEX 1.5 10
                 T 8 1000 ABC 1.5 10
                 T 9 1000 AB\
@@ -130,7 +130,7 @@ final class HostileVendorsIT {
             client.socket().shutdownOutput();
             assertThat(client.answers().lines().filter(line -> !line.startsWith("ACK")))
                     .containsExactly(
-                            "ERROR truncated a tick is: T sequence time symbol price size",
+                            "ERROR truncated a trade has: sequence timestamp symbol price size [side] [conditions]",
                             "REJECT 1 price_range",
                             "REJECT 2 size_range",
                             "REJECT 3 unknown_symbol",
@@ -171,7 +171,7 @@ final class HostileVendorsIT {
     void everyInvalidHttpLineIsReportedWithItsReason() throws Exception {
         int port = run.http(Map.of());
         JsonObject answer = post(port, """
-            {"timestamp":1000,"symbol":"ABC","price":-1.5,"size":10}
+            {"timestamp":1000,"symbol":"ABC","price":1e30,"size":10}
             {"timestamp":1000,"symbol":"NONE","price":1.5,"size":10}
             {"timestamp":1000,"symbol":"ABC","price":1.5,"size":-10}
             {"timestamp":"noon","symbol":"ABC","price":1.5,"size":10}

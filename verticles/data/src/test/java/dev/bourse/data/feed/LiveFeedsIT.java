@@ -168,9 +168,9 @@ final class LiveFeedsIT {
                 assertThat(new String(second.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
                         .startsWith("ERROR connections");
             }
-            talk(first, "T 1 1000 FRESH 1.5 10\nT 2 1001 FRESH 1.6 10\nT 3 1001 F%SH 1.6 10\nBYE\n");
+            talk(first, "T 1 1000 FRESH 1.5 10\nT 2 1001 FRESH 1.6 10\nT 3 1001 F,SH 1.6 10\nBYE\n");
         }
-        assertThat(ticks).containsExactly("FRESH 1000000 1500000 100000", "FRESH 1001000 1600000 100000");
+        assertThat(ticks).containsExactly("FRESH 1000000 150000000 1000000000", "FRESH 1001000 160000000 1000000000");
         assertThat(run.feed().report().rejected()).isEqualTo(Map.of(RecordVerdict.SYMBOL, 1L));
     }
 
@@ -179,7 +179,7 @@ final class LiveFeedsIT {
         int port = run.http(Map.of());
         String body = """
             {"sequence":1,"timestamp":1000,"symbol":"ABC","price":"1.50","size":10}
-            {"sequence":2,"timestamp":1000,"symbol":"ABC","price":-1.5,"size":10}
+            {"sequence":2,"timestamp":1000,"symbol":"ABC","price":1e30,"size":10}
             {"sequence":3,"timestamp":1000,"symbol":"NONE","price":1.5,"size":10}
 
             {"sequence":4,"timestamp":"1970-01-01T00:16:41Z","symbol":"ABC","price":1.6,"size":"20"}
@@ -191,7 +191,7 @@ final class LiveFeedsIT {
 
         assertThat(first.statusCode()).isEqualTo(200);
         assertThat(new JsonObject(first.body())).isEqualTo(new JsonObject("""
-            {"lines":6,"accepted":2,"repeated":0,"rejected":3,"lastSequence":4,"faults":[
+            {"lines":6,"accepted":2,"repeated":0,"rejected":3,"lastSequence":4,"late":[],"faults":[
              {"line":2,"reason":"price_range"},{"line":3,"reason":"unknown_symbol"},
              {"line":6,"reason":"truncated"}]}
             """));

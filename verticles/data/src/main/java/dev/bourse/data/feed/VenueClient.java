@@ -1,0 +1,147 @@
+package dev.bourse.data.feed;
+
+import dev.bourse.data.venue.JsonValue;
+import dev.bourse.data.venue.Venue;
+import dev.bourse.shared.cluster.Node;
+import dev.bourse.shared.config.Settings;
+import dev.bourse.shared.flow.Backoff;
+import dev.bourse.shared.http.ExactJson;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.ClientWebSocket;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.http.WebSocket;
+import io.vertx.core.http.WebSocketClient;
+import io.vertx.core.http.WebSocketClientOptions;
+import io.vertx.core.http.WebSocketConnectOptions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Sends requests and opens WebSockets to one venue, within its rate limit. Runs on the context of the data verticle.
+ */
+final class VenueClient {
+    /** The whole book of a large market has some megabytes. */
+    private static final int MOST_BYTES = 32 << 20;
+
+    /** Requests that may be sent at once after a quiet time. */
+    private static final int BURST = 8;
+
+    /** Coinbase rejects requests without a user agent. */
+    private static final String AGENT = "bourse";
+
+    private final Node node;
+    private final Options options;
+    private final HttpClient http;
+    private final WebSocketClient sockets;
+    private long nextMillis;
+    private long bannedUntilMillis;
+
+    /**
+     * Where and how a venue is reached.
+     *
+     * @param pace average time between two requests
+     * @param timeout time without an answer after which a request or a connection has failed
+     */
+    record Options(String socket, String rest, Duration pace, Duration timeout) {
+        /** Reads {@code data.VENUE.*}. */
+        static Options from(Settings settings, Venue.Profile venue) {
+            String prefix = "data." + venue.name();
+            return new Options(
+                    url(settings, prefix + ".socket", venue.socket(), "ws"),
+                    url(settings, prefix + ".rest", venue.rest(), "http"),
+                    settings.duration(prefix + ".pace", venue.pace(), Duration.ofMillis(1), Duration.ofMinutes(1)),
+                    settings.duration("data.venue-timeout", "15s", "100ms", "10m"));
+        }
+
+        private static String url(Settings settings, String key, String fallback, String scheme) {
+            String url = settings.text(key, fallback);
+            if (!url.matches(scheme + "s?://[A-Za-z0-9.-]+(:\\d{1,5})?(/[\\w.-]+)*")) {
+                settings.fault(key, "'" + url + "' is not allowed; allowed is a URL such as " + fallback);
+            }
+            return url;
+        }
+    }
+
+    VenueClient(Node node, Options options) {
+        this.node = node;
+        this.options = options;
+        this.http = node.vertx().createHttpClient();
+        this.sockets = node.vertx()
+                .createWebSocketClient(new WebSocketClientOptions()
+                        .setMaxConnections(2 * VenueFeed.MOST_MARKETS)
+                        .setMaxFrameSize(MOST_BYTES)
+                        .setMaxMessageSize(MOST_BYTES));
+    }
+
+    long timeoutMillis() {
+        return options.timeout().toMillis();
+    }
+
+    /** Pauses between failed attempts. */
+    Backoff backoff() {
+        return new Backoff(options.pace(), options.pace().multipliedBy(60), ThreadLocalRandom.current());
+    }
+
+    <T> Future<T> get(Venue.Request<T> request) {
+        RequestOptions get = new RequestOptions()
+                .setAbsoluteURI(options.rest() + request.path())
+                .putHeader("user-agent", AGENT)
+                .setTimeout(timeoutMillis());
+        return turn().compose(due -> http.request(get))
+                .compose(open -> open.send()
+                        .compose(this::body)
+                        .timeout(timeoutMillis(), TimeUnit.MILLISECONDS)
+                        .onFailure(failed -> open.reset()))
+                .map(body -> request.reader().apply(JsonValue.of(ExactJson.parse(body))));
+    }
+
+    /** @param handlers sets the handlers before the first message can arrive */
+    Future<WebSocket> connect(String path, Consumer<WebSocket> handlers) {
+        WebSocketConnectOptions connect = new WebSocketConnectOptions().setAllowOriginHeader(false);
+        connect.setAbsoluteURI(options.socket() + path)
+                .putHeader("user-agent", AGENT)
+                .setTimeout(timeoutMillis());
+        return turn().compose(due -> {
+            ClientWebSocket socket = sockets.webSocket();
+            handlers.accept(socket);
+            return socket.connect(connect);
+        });
+    }
+
+    Future<Void> close() {
+        return Future.join(http.close(), sockets.close()).mapEmpty();
+    }
+
+    private Future<Buffer> body(HttpClientResponse response) {
+        String seconds = response.getHeader("retry-after");
+        if (seconds != null && seconds.matches("\\d{1,6}")) {
+            bannedUntilMillis = node.clock().millis() + 1_000 * Long.parseLong(seconds);
+        }
+        return LimitedBody.of(response, MOST_BYTES)
+                .map(Buffer::buffer)
+                .compose(body -> response.statusCode() == 200
+                        ? Future.succeededFuture(body)
+                        : Future.failedFuture("status %s, %.200s"
+                                .formatted(response.statusCode(), body)
+                                .replaceAll("\\p{Cntrl}", " ")));
+    }
+
+    /** Completes when the next request may be sent. Venues ban clients that ignore {@code Retry-After}. */
+    private Future<Void> turn() {
+        long now = node.clock().millis();
+        long pace = options.pace().toMillis();
+        nextMillis = Math.max(nextMillis, now - BURST * pace) + pace;
+        return node.vertx()
+                .timer(Math.max(1, nextMillis - now))
+                .compose(due -> node.clock().millis() < bannedUntilMillis
+                        ? Future.failedFuture(
+                                "the venue allows no requests until " + Instant.ofEpochMilli(bannedUntilMillis))
+                        : Future.succeededFuture());
+    }
+}

@@ -1,0 +1,123 @@
+package dev.bourse.data.feed;
+
+import dev.bourse.data.venue.Venue;
+import dev.bourse.shared.flow.Backoff;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.WebSocket;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A WebSocket to a venue that connects again if it ends, fails or is silent. Runs on the context of the data verticle.
+ */
+final class VenueConnection {
+    /** Checks for silence within one timeout. */
+    private static final int CHECKS = 3;
+
+    /** A connection that has lasted for so many checks resets the pauses. */
+    private static final int STABLE_CHECKS = 6;
+
+    private final Vertx vertx;
+    private final VenueClient client;
+    private final Venue.Subscription subscription;
+    private final Listener listener;
+    private final Backoff pauses;
+    private @Nullable WebSocket socket;
+
+    /** Number of the current attempt. Events of earlier ones are ignored. */
+    private int attempt;
+
+    private long timer = -1;
+    private int checks;
+    private int silentChecks;
+
+    /** Receives the events of the connection. */
+    interface Listener {
+        void connected();
+
+        void message(String text);
+
+        /** The connection has failed. The next attempt follows after a pause. */
+        void lost(String reason, long pauseMillis);
+    }
+
+    VenueConnection(Vertx vertx, VenueClient client, Venue.Subscription subscription, Listener listener) {
+        this.vertx = vertx;
+        this.client = client;
+        this.subscription = subscription;
+        this.listener = listener;
+        this.pauses = client.backoff();
+    }
+
+    void open() {
+        int number = attempt;
+        client.connect(subscription.path(), fresh -> listen(fresh, number))
+                .onComplete(
+                        open -> {
+                            if (number == attempt) {
+                                opened(open);
+                            } else {
+                                open.close();
+                            }
+                        },
+                        failure -> during(number, () -> reconnect(String.valueOf(failure.getMessage()))));
+    }
+
+    boolean isOpen() {
+        return socket != null;
+    }
+
+    /** Ends the connection, and opens another one after a pause. */
+    void reconnect(String reason) {
+        close();
+        long pause = pauses.nextMillis();
+        timer = vertx.setTimer(pause, due -> open());
+        listener.lost(reason, pause);
+    }
+
+    void close() {
+        attempt++;
+        vertx.cancelTimer(timer);
+        if (socket != null) {
+            socket.close();
+            socket = null;
+        }
+    }
+
+    private void listen(WebSocket fresh, int number) {
+        fresh.textMessageHandler(text -> during(number, () -> {
+            silentChecks = 0;
+            listener.message(text);
+        }));
+        fresh.pongHandler(pong -> during(number, () -> silentChecks = 0));
+        fresh.exceptionHandler(failure -> during(number, () -> reconnect(String.valueOf(failure.getMessage()))));
+        fresh.closeHandler(closed -> during(number, () -> reconnect("the venue closed the connection")));
+    }
+
+    private void during(int number, Runnable action) {
+        if (number == attempt) {
+            action.run();
+        }
+    }
+
+    private void opened(WebSocket open) {
+        socket = open;
+        checks = 0;
+        silentChecks = 0;
+        timer = vertx.setPeriodic(client.timeoutMillis() / CHECKS, due -> check(open));
+        subscription.messages().forEach(open::writeTextMessage);
+        listener.connected();
+    }
+
+    /** A quiet market answers a ping, a dead connection does not. */
+    private void check(WebSocket open) {
+        if (++checks == STABLE_CHECKS) {
+            pauses.reset();
+        }
+        if (++silentChecks > CHECKS) {
+            reconnect("no message for " + client.timeoutMillis() + " ms");
+        } else if (silentChecks > 1) {
+            open.writePing(Buffer.buffer());
+        }
+    }
+}

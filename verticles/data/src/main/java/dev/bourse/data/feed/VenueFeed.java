@@ -1,0 +1,191 @@
+package dev.bourse.data.feed;
+
+import dev.bourse.data.record.FeedReport;
+import dev.bourse.data.record.RecordCounters;
+import dev.bourse.data.record.RejectionListener;
+import dev.bourse.data.resume.FeedPosition;
+import dev.bourse.data.venue.Listing;
+import dev.bourse.data.venue.Venue;
+import dev.bourse.shared.cluster.Node;
+import dev.bourse.shared.config.Settings;
+import dev.bourse.shared.flow.Backoff;
+import dev.bourse.shared.instrument.Instrument;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The trades, quotes and books of another venue, see {@code docs/venues.md}. The owner of a partition connects to the
+ * markets in it. The position has the last trade of each market, so the next owner fetches exactly the trades that are
+ * not in the log.
+ */
+final class VenueFeed implements Feed {
+    /** Each market has a connection, and venues limit those of one address. */
+    static final int MOST_MARKETS = 50;
+
+    private static final Logger LOG = LoggerFactory.getLogger(VenueFeed.class);
+    private static final Pattern SYMBOL = Pattern.compile("[A-Z0-9][A-Z0-9./_-]{0,31}");
+
+    private final Venue venue;
+    private final Map<Listing, Instrument> listed = new HashMap<>();
+    private final Map<Integer, Owned> owned = new HashMap<>();
+
+    /** Why a market has no instrument yet, by its symbol. */
+    private final Map<String, String> failures = new ConcurrentHashMap<>();
+
+    private List<String> symbols = List.of();
+    private VenueClient.@Nullable Options options;
+    private VenueSession.@Nullable Shared shared;
+    private volatile RecordCounters counters = new RecordCounters(RejectionListener.NONE);
+    private boolean stopped;
+
+    /** A partition with the position of its previous owner. */
+    private record Owned(FeedPosition after, List<VenueSession> sessions) {}
+
+    VenueFeed(Venue venue) {
+        this.venue = venue;
+    }
+
+    @Override
+    public String name() {
+        return venue.profile().name();
+    }
+
+    @Override
+    public void configure(Settings settings) {
+        options = VenueClient.Options.from(settings, venue.profile());
+        symbols = Feeds.markets(settings, name());
+        if (symbols.size() > MOST_MARKETS || !symbols.stream().allMatch(SYMBOL.asMatchPredicate())) {
+            settings.fault(
+                    Feeds.SETTING,
+                    "'%s:%s' is not allowed; allowed are 1 to %s symbols with + between them, such as %s:%s"
+                            .formatted(
+                                    name(),
+                                    String.join("+", symbols),
+                                    MOST_MARKETS,
+                                    name(),
+                                    venue.profile().example()));
+        }
+    }
+
+    @Override
+    public boolean waits() {
+        return true;
+    }
+
+    /** Does not wait for the venue, so that other feeds work while it is away. */
+    @Override
+    public Future<Void> start(FeedContext context) {
+        VenueClient client = new VenueClient(context.node(), Objects.requireNonNull(options));
+        counters = new RecordCounters(context.rejections());
+        shared = new VenueSession.Shared(context.node(), venue, client, new LiveIntake(context), counters);
+        symbols.forEach(symbol -> list(symbol, client.backoff()));
+        return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<Void> acquire(int partition, Optional<FeedPosition> after) {
+        owned.put(partition, new Owned(after.orElse(FeedPosition.START), new ArrayList<>()));
+        shared().intake().acquire(partition);
+        listed.forEach((listing, instrument) -> {
+            if (partitionOf(instrument) == partition) {
+                follow(listing, instrument);
+            }
+        });
+        return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<FeedPosition> release(int partition) {
+        FeedPosition position = position(partition);
+        shared().intake().release(partition);
+        Owned released = owned.remove(partition);
+        if (released != null) {
+            released.sessions().forEach(VenueSession::close);
+        }
+        return Future.succeededFuture(position);
+    }
+
+    @Override
+    public FeedPosition position(int partition) {
+        Owned current = owned.get(partition);
+        if (current == null) {
+            return FeedPosition.START;
+        }
+        Map<String, Long> marks = new HashMap<>(current.after().marks());
+        current.sessions().forEach(session -> marks.putAll(session.marks()));
+        return new FeedPosition(marks);
+    }
+
+    @Override
+    public void resume() {
+        owned.values().forEach(partition -> partition.sessions().forEach(VenueSession::proceed));
+    }
+
+    @Override
+    public FeedReport report() {
+        return counters.report();
+    }
+
+    @Override
+    public Optional<String> failure() {
+        return failures.values().stream().findFirst();
+    }
+
+    @Override
+    public Future<Void> stop() {
+        stopped = true;
+        List.copyOf(owned.keySet()).forEach(this::release);
+        shared().intake().stop();
+        return shared().client().close();
+    }
+
+    /** Adds the instrument of a market with the decimals of the venue. */
+    private void list(String symbol, Backoff pauses) {
+        Node node = shared().node();
+        shared().client()
+                .get(venue.listing(symbol))
+                .compose(listing -> node.instruments()
+                        .addAll(List.of(listing.draft()))
+                        .onSuccess(added -> {
+                            failures.remove(symbol);
+                            listed.put(listing, added.getFirst());
+                            follow(listing, added.getFirst());
+                        }))
+                .onFailure(cause -> {
+                    if (stopped) {
+                        return;
+                    }
+                    String failure =
+                            "%s %s: looking up the market failed: %s".formatted(name(), symbol, cause.getMessage());
+                    long pause = pauses.nextMillis();
+                    failures.put(symbol, failure);
+                    LOG.warn("{}, retrying in {} ms", failure, pause);
+                    node.vertx().setTimer(pause, due -> list(symbol, pauses));
+                });
+    }
+
+    private void follow(Listing listing, Instrument instrument) {
+        Owned partition = owned.get(partitionOf(instrument));
+        if (partition != null) {
+            partition.sessions().add(new VenueSession(shared(), listing, instrument, partition.after()));
+        }
+    }
+
+    private int partitionOf(Instrument instrument) {
+        return shared().node().partitions().of(instrument.id());
+    }
+
+    private VenueSession.Shared shared() {
+        return Objects.requireNonNull(shared, "the feed is not started");
+    }
+}

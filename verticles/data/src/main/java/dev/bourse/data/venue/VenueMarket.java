@@ -1,0 +1,153 @@
+package dev.bourse.data.venue;
+
+import dev.bourse.data.record.LiveTick;
+import dev.bourse.data.record.RecordCounters;
+import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.data.venue.VenueEvent.Heartbeat;
+import dev.bourse.data.venue.VenueEvent.Level;
+import dev.bourse.data.venue.VenueEvent.Levels;
+import dev.bourse.data.venue.VenueEvent.Trade;
+import dev.bourse.shared.instrument.Decimals;
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.TickFlags;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the events of one market into ticks: every trade, and a quote whenever the best levels have changed. Used by
+ * one thread.
+ */
+public final class VenueMarket {
+    private final Instrument instrument;
+    private final TradeSequence trades;
+    private final RecordCounters counters;
+    private final VenueBook book = new VenueBook();
+    private List<Level> quotedBid = List.of();
+    private List<Level> quotedAsk = List.of();
+
+    public VenueMarket(Instrument instrument, TradeSequence trades, RecordCounters counters) {
+        this.instrument = instrument;
+        this.trades = trades;
+        this.counters = counters;
+    }
+
+    public VenueBook book() {
+        return book;
+    }
+
+    /** Applies an event. Returns the reason if the book needs a new snapshot now. */
+    public Optional<String> apply(VenueEvent event) {
+        switch (event) {
+            case Trade trade -> {
+                if (!trades.add(trade)) {
+                    count(RecordVerdict.REPEATED, "");
+                }
+            }
+            case Heartbeat heartbeat -> trades.exists(heartbeat.lastTrade());
+            case Levels levels -> {
+                count(RecordVerdict.BOOK, "");
+                return book.apply(levels);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The connection is lost, and with it the book. */
+    public void disconnected() {
+        book.invalidate();
+    }
+
+    /**
+     * Passes on the ticks that are due. A quote never overtakes trades, and only the newest one waits.
+     *
+     * @param target returns false if it has no room. The next call offers the tick again
+     */
+    public void drain(Predicate<LiveTick> target) {
+        for (Trade trade = trades.next(); trade != null; trade = trades.next()) {
+            LiveTick tick = tick(
+                    trade.time(), new Level(trade.price(), trade.size()), trade.buy() ? TickFlags.BUY : TickFlags.SELL);
+            if (tick != null) {
+                if (!target.test(tick)) {
+                    return;
+                }
+                count(RecordVerdict.ACCEPTED, "");
+                counters.ticks(1);
+            }
+            trades.advance(trade);
+        }
+        if (!trades.hasGap() && book.isValid() && !book.isCrossed() && book.time() > 0) {
+            quote(target);
+        }
+    }
+
+    /** The price with at least the decimals of the instrument. */
+    public BigDecimal price(Level level) {
+        return scaled(level.price(), instrument.priceDecimals());
+    }
+
+    /** The size with at least the decimals of the instrument. */
+    public BigDecimal size(Level level) {
+        return scaled(level.size(), instrument.sizeDecimals());
+    }
+
+    private void quote(Predicate<LiveTick> target) {
+        List<Level> bestBid = book.bids(1);
+        List<Level> bestAsk = book.asks(1);
+        if (bestBid.equals(quotedBid) && bestAsk.equals(quotedAsk)) {
+            return;
+        }
+        LiveTick bid = side(bestBid, TickFlags.BID | TickFlags.NO_LAST);
+        LiveTick ask = side(bestAsk, TickFlags.ASK | TickFlags.NO_LAST);
+        if (bid != null && ask != null && target.test(bid.withAsk(ask))) {
+            counters.ticks(2);
+            quotedBid = bestBid;
+            quotedAsk = bestAsk;
+        }
+    }
+
+    private @Nullable LiveTick side(List<Level> best, int flags) {
+        return best.isEmpty()
+                ? new LiveTick(instrument.id(), book.time(), 0, 0, flags | TickFlags.EMPTY)
+                : tick(book.time(), best.getFirst(), flags);
+    }
+
+    /** Null if a number is out of range, which counts as a rejection. */
+    private @Nullable LiveTick tick(long time, Level level, int flags) {
+        BigDecimal price = price(level);
+        BigDecimal size = size(level);
+        boolean priceFits = fits(price.abs(), Instrument.MAX_PRICE);
+        if (!priceFits || !fits(size, Instrument.MAX_SIZE)) {
+            count(
+                    priceFits ? RecordVerdict.SIZE_RANGE : RecordVerdict.PRICE_RANGE,
+                    instrument.symbol() + " " + size + " at " + price);
+            return null;
+        }
+        int extra = TickFlags.extraDecimals(
+                price.scale() - instrument.priceDecimals(), size.scale() - instrument.sizeDecimals());
+        return new LiveTick(
+                instrument.id(),
+                time,
+                price.unscaledValue().longValue(),
+                size.unscaledValue().longValue(),
+                flags | extra);
+    }
+
+    private static BigDecimal scaled(BigDecimal number, int leastDecimals) {
+        return number.setScale(Math.max(leastDecimals, Listing.decimalsOf(number)));
+    }
+
+    private static boolean fits(BigDecimal number, long mostUnits) {
+        return number.signum() >= 0
+                && number.scale() <= Decimals.MAX_DECIMALS
+                && number.compareTo(BigDecimal.valueOf(mostUnits, number.scale())) <= 0;
+    }
+
+    private void count(RecordVerdict verdict, String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        counters.count(verdict, bytes, 0, bytes.length);
+    }
+}

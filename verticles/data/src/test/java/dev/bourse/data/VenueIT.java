@@ -1,0 +1,155 @@
+package dev.bourse.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.data.file.SharedData;
+import dev.bourse.data.venue.Dialect;
+import dev.bourse.data.venue.ReplayVenue;
+import dev.bourse.data.venue.Tape;
+import dev.bourse.shared.bus.Stage;
+import dev.bourse.shared.cluster.Eventually;
+import dev.bourse.shared.cluster.Node;
+import dev.bourse.shared.cluster.TestNode;
+import dev.bourse.shared.config.Settings;
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.TickBatch;
+import dev.bourse.shared.message.TickFlags;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Data processes follow venues that fail in many ways. The log must have each trade once, and the book must be the
+ * venue's.
+ */
+final class VenueIT {
+    private final TestNode.TestCluster cluster = TestNode.cluster().with("cluster.partitions", "2");
+
+    @Test
+    void allVenuesStayExactThroughFaultsAndAFailover() {
+        try (TestNode victim = cluster.start("data");
+                TestNode survivor = cluster.start("data")) {
+            Node node = survivor.node();
+            List<Tape> tapes = Stream.of(Dialect.values())
+                    .map(dialect -> Tape.generated(dialect, 2_000, 1_723_161_255_000L))
+                    .toList();
+            List<ReplayVenue> venues = tapes.stream()
+                    .map(tape -> new ReplayVenue(node.vertx(), tape))
+                    .toList();
+            venues.forEach(venue -> venue.refuse(1));
+            follow(victim, venues);
+            venues.forEach(VenueIT::playWithFaults);
+            tapes.forEach(tape -> assertExact(node, tape, 3_000));
+
+            Eventually.equal(true, () -> node.hazelcast().getPartitionService().isClusterSafe());
+            venues.forEach(venue -> venue.play(400));
+            victim.kill();
+            venues.forEach(venue -> venue.disconnect(400));
+            follow(survivor, venues);
+            tapes.forEach(tape -> assertExact(node, tape, 3_800));
+            venues.forEach(venue -> venue.play(200));
+            tapes.forEach(tape -> assertExact(node, tape, 4_000));
+        }
+    }
+
+    @Test
+    void aRecordingOfBinanceStaysExactThroughFaults() throws IOException {
+        Tape tape = Tape.recorded(SharedData.file("crypto/btcusdt_spot_20240808.gz"));
+        try (TestNode data = cluster.start("data")) {
+            ReplayVenue venue = new ReplayVenue(data.node().vertx(), tape);
+            follow(data, List.of(venue));
+            playWithFaults(venue);
+            venue.play(Integer.MAX_VALUE);
+
+            assertExact(data.node(), tape, tape.entries().size());
+        }
+    }
+
+    /** Plays 3,000 messages. The first outage needs more than one page of the history. */
+    private static void playWithFaults(ReplayVenue venue) {
+        venue.play(100, entry -> entry.fill() == null ? 1 : 2);
+        venue.refuse(2);
+        venue.disconnect(2_400);
+        venue.play(100, entry -> entry.fill() != null && entry.fill().id() % 3 == 0 ? 0 : 1);
+        venue.garble(100);
+        venue.play(100);
+        // Coinbase guarantees the changes of the book, and has nothing to detect a loss with.
+        venue.play(20, entry -> entry.text().contains("l2update") ? 1 : 0);
+        venue.play(180);
+    }
+
+    private static void follow(TestNode node, List<ReplayVenue> venues) {
+        Map<String, String> values = new HashMap<>();
+        venues.forEach(venue -> venue.settings()
+                .forEach((key, value) -> values.merge(key, value, (before, more) -> before + "," + more)));
+        Settings settings = Settings.of(values);
+        DataOptions options = DataOptions.from(settings);
+        assertThat(settings.faults()).isEmpty();
+        TestNode.await(node.node().vertx().deployVerticle(new DataVerticle(node.node(), options)));
+    }
+
+    private static void assertExact(Node node, Tape tape, int messages) {
+        Supplier<Optional<Instrument>> listed =
+                () -> node.instruments().universe().bySymbol(tape.dialect().symbol);
+        Eventually.equal(true, () -> listed.get().isPresent());
+        Instrument instrument = listed.get().orElseThrow();
+        List<String> trades = tape.fills(messages).stream()
+                .map(fill -> fill.time() + " " + fill.buy() + " " + text(fill.price(), fill.size()))
+                .toList();
+        Eventually.equal(trades.size(), () -> loggedTrades(node, instrument).size());
+        assertThat(loggedTrades(node, instrument)).isEqualTo(trades);
+
+        Tape.Change book = tape.bookAfter(messages);
+        List<String> levels = Stream.of(book.bids(), book.asks())
+                .flatMap(side -> side.entrySet().stream().limit(100))
+                .map(level -> text(level.getKey(), level.getValue()))
+                .toList();
+        Eventually.equal(levels, () -> servedLevels(node, instrument));
+    }
+
+    private static List<String> loggedTrades(Node node, Instrument instrument) {
+        List<String> trades = new ArrayList<>();
+        for (TickBatch batch : new LogReader(node).batches(node.partitions().of(instrument.id()))) {
+            for (int i = 0; i < batch.size(); i++) {
+                int flags = batch.flags(i);
+                if (batch.instrument(i) == instrument.id() && TickFlags.isTrade(flags)) {
+                    BigDecimal price = BigDecimal.valueOf(batch.price(i), instrument.priceDecimals());
+                    BigDecimal size = BigDecimal.valueOf(
+                            batch.size(i), instrument.sizeDecimals() + TickFlags.extraSizeDecimals(flags));
+                    trades.add(batch.time(i) + " " + TickFlags.isBuy(flags) + " " + text(price, size));
+                }
+            }
+        }
+        return trades;
+    }
+
+    private static List<String> servedLevels(Node node, Instrument instrument) {
+        JsonArray books = TestNode.await(node.vertx()
+                .eventBus()
+                .<JsonArray>request(Stage.venueBook(instrument.id()), 100, new DeliveryOptions().setSendTimeout(2_000))
+                .map(answer -> answer.body())
+                .otherwise(JsonArray.of()));
+        return books.isEmpty()
+                ? List.of()
+                : Stream.of("bids", "asks")
+                        .flatMap(side -> books.getJsonObject(0).getJsonArray(side).stream())
+                        .map(JsonObject.class::cast)
+                        .map(level -> text(
+                                new BigDecimal(level.getString("price")), new BigDecimal(level.getString("quantity"))))
+                        .toList();
+    }
+
+    private static String text(BigDecimal price, BigDecimal size) {
+        return size.stripTrailingZeros() + " at " + price.stripTrailingZeros();
+    }
+}

@@ -1,0 +1,219 @@
+package dev.bourse.data.venue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.bourse.data.file.SharedData;
+import dev.bourse.data.record.RecordCounters;
+import dev.bourse.data.record.RejectionListener;
+import dev.bourse.data.venue.VenueEvent.Heartbeat;
+import dev.bourse.data.venue.VenueEvent.Level;
+import dev.bourse.data.venue.VenueEvent.Levels;
+import dev.bourse.data.venue.VenueEvent.Numbered;
+import dev.bourse.data.venue.VenueEvent.Trade;
+import dev.bourse.data.venue.VenueEvent.Unchecked;
+import dev.bourse.shared.http.ExactJson;
+import dev.bourse.shared.instrument.Instrument;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+final class VenueMarketTest {
+    private static final Listing LISTING = new Listing("BTC/USD", new BigDecimal("0.1"), new BigDecimal("1e-8"));
+
+    private final List<String> events = new ArrayList<>();
+    private final TradeSequence trades =
+            new TradeSequence(10, 1_000, (first, last) -> events.add("missed " + first + "-" + last));
+    private final VenueMarket market =
+            new VenueMarket(new Instrument(1, "A", 0, 0, 1, 1, 0), trades, new RecordCounters(RejectionListener.NONE));
+
+    @Test
+    void tradesAndQuotesWaitUntilAGapIsFilled() {
+        receive(trade(10), trade(11), trade(14), levels(true, 5, 7, new Unchecked()));
+        assertThat(events).containsExactly("trade 11");
+
+        assertThat(trades.fill(List.of(trade(13), trade(12), trade(11)))).isEqualTo(2);
+        receive(trade(13), levels(false, 4, 8, new Unchecked()), levels(false, 6, 8, new Unchecked()));
+
+        assertThat(events).containsExactly("trade 11", "trade 12", "trade 13", "trade 14", "quote 5 7", "quote 6 7");
+    }
+
+    @Test
+    void gapsThatCannotBeFilledAreReported() {
+        receive(trade(13));
+        trades.fill(List.of(trade(12)));
+        receive(new Heartbeat(15));
+        IntStream.range(0, TradeSequence.ATTEMPTS).forEach(attempt -> trades.fillFailed());
+        receive(trade(16), trade(200_000));
+
+        assertThat(events)
+                .containsExactly(
+                        "missed 11-11",
+                        "trade 12",
+                        "trade 13",
+                        "missed 14-15",
+                        "trade 16",
+                        "missed 17-199999",
+                        "trade 200000");
+    }
+
+    @Test
+    void tradesWithoutRoomAreFetchedAgain() {
+        LongStream.rangeClosed(11, 11L + TradeSequence.MOST_WAITING).forEach(id -> market.apply(trade(id)));
+        market.drain(tick -> false);
+        assertThat(trades.lastId()).isEqualTo(10);
+        assertThat(trades.hasGap()).isFalse();
+
+        market.drain(tick -> true);
+
+        assertThat(trades.lastId()).isEqualTo(10L + TradeSequence.MOST_WAITING);
+        assertThat(trades.hasGap()).isTrue();
+    }
+
+    @Test
+    void aMarketThatIsNumberedAnewContinues() {
+        receive(new Trade(1, 100_000, BigDecimal.ONE, BigDecimal.ONE, true), trade(2));
+
+        assertThat(events).containsExactly("trade 1", "trade 2");
+    }
+
+    @Test
+    void aSnapshotMustReachTheChangesThatWaitForIt() {
+        receive(
+                levels(false, 3, 9, new Numbered(5, 6)),
+                levels(false, 2, 8, new Numbered(7, 9)),
+                levels(true, 1, 9, new Numbered(0, 3)),
+                levels(true, 1, 9, new Numbered(0, 7)),
+                levels(false, 4, 8, new Numbered(11, 11)));
+
+        assertThat(events)
+                .containsExactly(
+                        "changes 4 to 4 of the book are missing",
+                        "quote 2 8",
+                        "changes 10 to 10 of the book are missing");
+    }
+
+    @Test
+    void aBookThatStaysCrossedGivesNoQuoteAndBecomesInvalid() {
+        IntStream.range(0, 200).forEach(change -> receive(levels(change == 0, 9, 8, new Unchecked())));
+
+        assertThat(events).containsExactly("the book stays crossed");
+    }
+
+    /** The numbers are those of the example in Kraken's guide, here without trailing zeros. */
+    @Test
+    void theChecksumIsThatOfKraken() {
+        String bids = """
+            45283.5:0.1 45283.4:1.54582015 45282.1:0.1 45281:0.1 45280.3:1.54592586 45279:0.0799
+            45277.6:0.03310103 45277.5:0.3 45277.3:1.54602737 45276.6:0.15445238\
+            """;
+        String asks = """
+            45285.2:0.001 45286.4:1.54571953 45286.6:1.54571109 45289.6:1.54560911 45290.2:0.1589066
+            45291.8:1.54553491 45294.7:0.04454749 45296.1:0.3538 45297.5:0.09945542 45299.5:0.18772827\
+            """;
+        String levels = ("'bids':[" + bids + "],'asks':[" + asks + "]")
+                .replaceAll("([\\d.]+):([\\d.]+)", "{'price':$1,'qty':$2}")
+                .replaceAll("\\s", ",");
+        String message = "{'channel':'book','type':'snapshot','data':[{" + levels + ",'checksum':?}]}";
+
+        read(new Kraken(), Dialect.json(message, 3310070434L));
+        assertThat(market.book().isValid()).isTrue();
+        read(new Kraken(), Dialect.json(message, 3310070435L));
+        assertThat(events).containsExactly("the checksum of the book differs");
+    }
+
+    @Test
+    void errorsOfVenuesAndAbsurdNumbersAreNamed() {
+        assertThatThrownBy(() -> read(new Kraken(), Dialect.json("{'success':false,'error':'No pair'}")))
+                .hasMessage("No pair");
+        assertThatThrownBy(() -> read(new Coinbase(), Dialect.json("{'type':'error','message':'A','reason':'B'}")))
+                .hasMessage("A: B");
+        assertThatThrownBy(() -> read(new Binance(), Dialect.json("{'data':{'e':'trade','t':1e999999999}}")))
+                .hasMessageStartingWith("t: '1E+999999999' is not allowed");
+    }
+
+    @Test
+    void theBookOfARecordingAgreesWithTheQuotesThatBinanceSent() throws IOException {
+        Tape tape = Tape.recorded(SharedData.file("crypto/btcusdt_spot_20240808.gz"));
+        NavigableMap<Long, List<Level>> quoted = new TreeMap<>();
+        Map<Long, List<Level>> built = new HashMap<>();
+        VenueBook book = market.book();
+        receive(new Levels(
+                true,
+                0,
+                side(tape.book().bids()),
+                side(tape.book().asks()),
+                new Numbered(0, tape.book().number())));
+        for (Tape.Entry entry : tape.entries()) {
+            if (entry.change() != null) {
+                read(new Binance(), entry.text());
+                if (book.isValid() && entry.change().number() > tape.book().number()) {
+                    built.put(
+                            entry.change().number(),
+                            List.of(book.bids(1).getFirst(), book.asks(1).getFirst()));
+                }
+            } else if (entry.fill() == null) {
+                JsonValue quote = parse(entry.text()).get("data");
+                quoted.put(
+                        quote.get("u").whole(),
+                        List.of(
+                                new Level(
+                                        quote.get("b").decimal(), quote.get("B").decimal()),
+                                new Level(
+                                        quote.get("a").decimal(), quote.get("A").decimal())));
+            }
+        }
+
+        assertThat(events).last().isEqualTo("prices have left the range of the snapshot");
+assertThat(built.size()).isEqualTo(2_463);
+assertThat(built)
+                .allSatisfy((number, best) ->
+                        assertThat(best).isEqualTo(quoted.floorEntry(number).getValue()));
+    }
+
+    private void read(Venue venue, String message) {
+        venue.read(LISTING, parse(message)).forEach(this::receive);
+    }
+
+    private static JsonValue parse(String message) {
+        return JsonValue.of(ExactJson.parse(Buffer.buffer(message)));
+    }
+
+    private void receive(VenueEvent... received) {
+        for (VenueEvent event : received) {
+            market.apply(event).ifPresent(events::add);
+            market.drain(tick -> events.add(
+                    tick.ask() == null
+                            ? "trade " + tick.price()
+                            : "quote " + tick.price() + " " + tick.ask().price()));
+        }
+    }
+
+    private static Trade trade(long id) {
+        return new Trade(id, 1_000, BigDecimal.valueOf(id), BigDecimal.ONE, true);
+    }
+
+    private static Levels levels(boolean snapshot, long bid, long ask, VenueEvent.Check check) {
+        return new Levels(
+                snapshot,
+                1_000,
+                side(Map.of(BigDecimal.valueOf(bid), BigDecimal.ONE)),
+                side(Map.of(BigDecimal.valueOf(ask), BigDecimal.ONE)),
+                check);
+    }
+
+    private static List<Level> side(Map<BigDecimal, BigDecimal> sizes) {
+        return sizes.entrySet().stream()
+                .map(level -> new Level(level.getKey(), level.getValue()))
+                .toList();
+    }
+}
