@@ -35,6 +35,11 @@ export function randomOf(seed) {
 }
 
 export class FakeMarket {
+    /** @type {Map<string, object[]>} */
+    news = new Map();
+    /** @type {Map<string, object[]>} */
+    venueBooks = new Map();
+
     /** @type {Instrument[]} */
     instruments = [];
     /** @type {Signal[]} newest last */

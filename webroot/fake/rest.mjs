@@ -13,6 +13,12 @@ export function restAnswer(market, url) {
     }
     const [, , , kind, name] = url.pathname.split('/').map(decodeURIComponent);
     const limit = Number(url.searchParams.get('limit') ?? 100);
+    if (kind === 'news') {
+        return { status: 200, body: { items: market.news.get(url.searchParams.get('symbol') ?? '') ?? [] } };
+    }
+    if (kind === 'books') {
+        return { status: 200, body: { symbol: name, books: market.venueBooks.get(name ?? '') ?? [] } };
+    }
     if (kind === 'signals') {
         return { status: 200, body: { signals: signalsOf(market, url.searchParams.get('symbol'), limit) } };
     }

@@ -107,6 +107,37 @@ export async function fetchBars(
   return candles.filter(({ open }) => open !== undefined).map((candle) => asBarTuple(candle, decimals, indicators));
 }
 
+export interface NewsItem {
+  readonly vendor: string;
+  readonly id: string;
+  readonly time: number;
+  readonly headline: string;
+  readonly summary?: string;
+  readonly url?: string;
+  readonly simulated: boolean;
+}
+
+/** Returns the news of an instrument, newest first. */
+export async function fetchNews(symbol: string, limit: number, abort: AbortSignal): Promise<readonly NewsItem[]> {
+  const path = pathOf('v1/analysis/news', { symbol, limit });
+  const { items } = await server.call<{ items: readonly NewsItem[] }>('GET', path, undefined, { signal: abort });
+  return items.map((item) => ({ ...item, time: millis(item.time) }));
+}
+
+export interface VenueBook {
+  readonly venue: string;
+  readonly bids: readonly { readonly price: string; readonly quantity: string }[];
+  readonly asks: VenueBook['bids'];
+}
+
+/** Returns the order book at another venue, if a feed has it. */
+export async function fetchVenueBook(symbol: string, depth: number): Promise<VenueBook | undefined> {
+  const path = pathOf(`v1/analysis/books/${encodeURIComponent(symbol)}`, { depth });
+  return (
+    await server.call<{ books: readonly VenueBook[] }>('GET', path, undefined, { signal: AbortSignal.timeout(5_000) })
+  ).books[0];
+}
+
 /** Returns the newest trades of the exchange, oldest first. */
 export async function fetchTrades(symbol: string, limit: number): Promise<readonly Trade[]> {
   const path = pathOf('v1/marketdata/trades', { symbol, limit });

@@ -1,7 +1,7 @@
 import type { BookMessage, Problem } from '../../../clients/typescript/src/bourse.ts';
 import { formatDecimal, formatPercent, formatScaled } from '../format/number.ts';
 import { humanise } from '../format/word.ts';
-import { fetchTrades, server } from '../rest.ts';
+import { fetchTrades, server, type VenueBook } from '../rest.ts';
 import { byId, setText } from '../shell/dom.ts';
 import { Segments } from '../shell/segments.ts';
 import { KeyDialog } from './key-dialog.ts';
@@ -9,6 +9,7 @@ import { Ladder } from './ladder.ts';
 import { LevelRows } from './level-rows.ts';
 import { Tape } from './tape.ts';
 import { TradeRows } from './trade-rows.ts';
+import { asMessage, pollVenue } from './venue-poll.ts';
 
 /** Levels of each side that are visible without a key. */
 const PUBLIC_DEPTH = 5;
@@ -54,6 +55,9 @@ export class BookPanel {
     refused: (problem) => this.refused(problem),
     lost: (isAbsent) => this.empty(isAbsent ? 'absent' : 'waiting'),
   });
+  /** The other venue whose book is shown, because the exchange has none. */
+  private venue: string | undefined;
+  private stopPolling: (() => void) | undefined;
   private key: string | undefined;
   /** Levels that this connection may see. */
   private allowed = PUBLIC_DEPTH;
@@ -75,7 +79,7 @@ export class BookPanel {
 
   /** Levels of each side on the page. */
   get depth(): number {
-    return Math.min(Number(this.depths.current), this.allowed);
+    return Math.min(Number(this.depths.current), this.venue === undefined ? this.allowed : Infinity);
   }
 
   get number(): number | undefined {
@@ -93,7 +97,6 @@ export class BookPanel {
   choose(symbol: string): void {
     if (symbol !== this.symbol) {
       this.symbol = symbol;
-      setText(byId('book-symbol'), symbol);
       this.follow();
     }
   }
@@ -122,6 +125,8 @@ export class BookPanel {
     this.parts++;
     if (this.state !== 'live') {
       this.state = 'live';
+      this.stopPolling?.();
+      this.keyCancelled();
       void this.fetchTrades();
     }
     this.show(message.previous !== undefined);
@@ -134,6 +139,7 @@ export class BookPanel {
   /** Subscribes to the selected book, which arrives as a whole first. */
   private follow(): void {
     if (!this.isOpen) {
+      this.empty(this.state);
       return;
     }
     const { symbol, depth } = this;
@@ -146,7 +152,22 @@ export class BookPanel {
     this.state = state;
     this.ladder.clear();
     this.tape.clear();
+    this.venue = undefined;
+    this.stopPolling?.();
+    if (state !== 'waiting' && this.symbol !== undefined && this.isVisible) {
+      this.stopPolling = pollVenue(this.symbol, (book) => this.showVenue(book));
+    }
     this.show(false);
+  }
+
+  private showVenue(book: VenueBook | undefined): void {
+    const moves = this.venue !== undefined;
+    this.venue = book?.venue;
+    this.ladder.clear();
+    if (book !== undefined) {
+      this.ladder.apply(asMessage(book, this.depth));
+    }
+    this.show(moves);
   }
 
   /** A new connection has no key yet. */
@@ -184,6 +205,9 @@ export class BookPanel {
   }
 
   private depthChosen(): void {
+    if (this.venue !== undefined) {
+      return;
+    }
     if (Number(this.depths.current) > this.allowed) {
       this.keys.open();
       return;
@@ -217,7 +241,9 @@ export class BookPanel {
 
   private show(moves: boolean): void {
     const { ladder, depth } = this;
-    const isLive = this.state === 'live';
+    const isLive = this.state === 'live' || this.venue !== undefined;
+    byId('book').classList.toggle('venue', this.venue !== undefined);
+    setText(byId('book-symbol'), this.venue === undefined ? (this.symbol ?? '') : humanise(this.venue));
     byId('book-empty').hidden = isLive;
     byId('book-body').classList.toggle('waiting', !isLive);
     setText(byId('book-empty'), this.emptyText());

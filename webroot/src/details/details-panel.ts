@@ -2,12 +2,14 @@ import { Problem } from '../../../clients/typescript/src/bourse.ts';
 import { decimalsOf, formatDecimal, formatPercent, roundDecimal, wayOf } from '../format/number.ts';
 import { formatMillis, formatMinute } from '../format/time.ts';
 import { directionOf, humanise, sign } from '../format/word.ts';
-import { fetchState, type Average, type InstrumentState, type RestTick } from '../rest.ts';
+import { fetchNews, fetchState, type Average, type InstrumentState, type RestTick } from '../rest.ts';
 import { byId, make, setText } from '../shell/dom.ts';
+import { NewsList } from './news-list.ts';
 
 const INTERVAL = 2_000;
 const NOTHING = '\u2013';
 const FINE_DECIMALS = 2;
+const NEWS_SHOWN = 20;
 const TICKS_SHOWN = 50;
 
 export interface DetailsListener {
@@ -18,6 +20,7 @@ export interface DetailsListener {
 
 /** The complete state of the selected instrument, requested by REST every 2 s while the panel is visible. */
 export class DetailsPanel {
+  private readonly news = new NewsList();
   private symbol: string | undefined;
   private abort = new AbortController();
   private timer: ReturnType<typeof setTimeout> | undefined;
@@ -31,6 +34,7 @@ export class DetailsPanel {
       this.symbol = symbol;
       setText(byId('details-symbol'), symbol);
       this.show(undefined);
+      this.news.show([]);
       this.refresh();
     }
   }
@@ -55,7 +59,8 @@ export class DetailsPanel {
       return;
     }
     try {
-      const state = await fetchState(symbol, abort);
+      const news = fetchNews(symbol, NEWS_SHOWN, abort).then((items) => this.news.show(items));
+      const [state] = await Promise.all([fetchState(symbol, abort), news]);
       if (symbol === this.symbol) {
         this.listener.stateLoaded(state);
         this.show(state);

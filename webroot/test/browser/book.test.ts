@@ -79,6 +79,22 @@ describe('the order book in Chromium', { skip: SKIP }, () => {
     await page.close();
   });
 
+  it('shows the book of another venue, and news as plain text', async () => {
+    const { market } = scene.server;
+    const symbol = market.instruments.find((one) => !one.isListed)?.symbol ?? '';
+    market.venueBooks.set(symbol, [{ venue: 'kraken', bids: [{ price: '9.5', quantity: '2' }], asks: [] }]);
+    market.news.set(symbol, [{ vendor: 'acme', id: '1', time: 0, headline: '<b>Up</b>', simulated: true }]);
+    const page = await scene.open(undefined, `#${symbol}/1m`);
+
+    await page.getByTestId('book-symbol').filter({ hasText: 'Kraken' }).waitFor();
+    assert.equal((await prices(page, 'bid'))[0], 9.5);
+    await page.getByTestId('news').filter({ hasText: '<b>Up</b>Simulated' }).waitFor();
+    market.venueBooks.clear();
+    await page.getByTestId('book-empty').waitFor();
+    assert.deepEqual(scene.faults, []);
+    await page.close();
+  });
+
   it('loads the whole book again after a missing change', async () => {
     const page = await scene.open(undefined, '#AAPL/1m');
     await untilBook(page);

@@ -1537,6 +1537,83 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
+  /v1/analysis/books/{symbol}:
+    x-group: web
+    get:
+      operationId: venueBooks
+      summary: Get the order book of another venue
+      description: No login needed. The list is empty if no feed follows the instrument, or while the feed waits for a snapshot.
+      security: []
+      parameters:
+        - $ref: '#/components/parameters/SymbolInPath'
+        - name: depth
+          in: query
+          description: Maximum number of price levels on each side
+          schema: {type: integer, minimum: 1, maximum: 100, default: 20}
+      responses:
+        '200':
+          description: The current books
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [symbol, books]
+                additionalProperties: false
+                properties:
+                  symbol: {type: string}
+                  books: {type: array, items: {$ref: '#/components/schemas/VenueBook'}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /v1/analysis/news:
+    x-group: web
+    get:
+      operationId: listNews
+      summary: List the newest news
+      description: No login needed.
+      security: []
+      parameters:
+        - name: symbol
+          in: query
+          description: Only items about this instrument
+          schema: {$ref: '#/components/schemas/Symbol'}
+        - $ref: '#/components/parameters/EndTime'
+        - name: limit
+          in: query
+          description: Maximum number of items
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+      responses:
+        '200':
+          description: The items, newest first
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items]
+                additionalProperties: false
+                properties:
+                  items: {type: array, items: {$ref: '#/components/schemas/NewsItem'}}
+        '400': {$ref: '#/components/responses/Refused'}
+    post:
+      operationId: sendNews
+      summary: Send a news item
+      description: For vendors. An item that is sent again is stored once.
+      security: [{vendor: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewNewsItem'}
+      responses:
+        '200':
+          description: The item is stored
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NewsItem'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
   /v1/analysis/signals:
     x-group: web
     get:
@@ -1964,6 +2041,7 @@ x-messages:
 components:
   securitySchemes:
     session: {type: http, scheme: bearer, bearerFormat: JWT, description: Access token of POST /v1/session}
+    vendor: {type: http, scheme: bearer, description: Token of the setting news.tokens}
     key: {type: apiKey, in: header, name: Bourse-Key, description: 'Signed request, also with Bourse-Timestamp, Bourse-Nonce and Bourse-Signature'}
   parameters:
     ReportAccount: {name: account, in: query, schema: {type: integer, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
@@ -3114,6 +3192,47 @@ components:
         price: {$ref: '#/components/schemas/Decimal'}
         quantity: {$ref: '#/components/schemas/Decimal', description: Displayed quantity of all orders}
         orders: {type: integer, minimum: 1, description: Number of orders}
+    VenueLevel:
+      type: object
+      required: [price, quantity]
+      additionalProperties: false
+      properties:
+        price: {$ref: '#/components/schemas/Decimal'}
+        quantity: {$ref: '#/components/schemas/Decimal'}
+    VenueBook:
+      type: object
+      required: [venue, bids, asks]
+      additionalProperties: false
+      properties:
+        venue: {type: string}
+        time: {type: integer, description: 'Time of the last change at the venue, microseconds since 1970 UTC'}
+        bids: {type: array, items: {$ref: '#/components/schemas/VenueLevel'}, description: Highest price first}
+        asks: {type: array, items: {$ref: '#/components/schemas/VenueLevel'}, description: Lowest price first}
+    NewNewsItem:
+      type: object
+      required: [id, time, symbols, headline]
+      additionalProperties: false
+      properties:
+        id: {type: string, minLength: 1, maxLength: 128, description: Unique among the items of the vendor}
+        time: {type: integer, minimum: 100000000000000, maximum: 9007199254740991, description: 'Time of publication, microseconds since 1970 UTC'}
+        symbols: {type: array, minItems: 1, maxItems: 32, items: {$ref: '#/components/schemas/Symbol'}}
+        headline: {type: string, minLength: 1, maxLength: 300}
+        summary: {type: string, minLength: 1, maxLength: 2000}
+        url: {type: string, pattern: '^https?://[!-~]{1,1000}$', description: an http or https URL}
+        simulated: {type: boolean, default: false, description: Whether the item is made up}
+    NewsItem:
+      type: object
+      required: [vendor, id, time, symbols, headline, simulated]
+      additionalProperties: false
+      properties:
+        vendor: {type: string}
+        id: {type: string}
+        time: {type: integer, description: 'Time of publication, microseconds since 1970 UTC'}
+        symbols: {type: array, items: {type: string}}
+        headline: {type: string}
+        summary: {type: string}
+        url: {type: string}
+        simulated: {type: boolean, description: Whether the item is made up}
     PastBook:
       type: object
       required: [sequence, time, bids, asks]

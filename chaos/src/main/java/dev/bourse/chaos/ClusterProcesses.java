@@ -8,6 +8,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,8 @@ import java.util.stream.Collectors;
 
 /** The processes of a cluster by name. Each can be killed, frozen, ended and restarted. */
 final class ClusterProcesses implements AutoCloseable {
-    private final Map<String, ClusterProcess> processes = new LinkedHashMap<>();
+    private final Map<String, ClusterProcess> processes = Collections.synchronizedMap(new LinkedHashMap<>());
+    private final NewsVendor news = new NewsVendor();
     private final Function<String, List<String>> settings;
     private final GroupCommands groupCommands;
     private final Path logs;
@@ -51,6 +53,7 @@ final class ClusterProcesses implements AutoCloseable {
             command.add("--web.host=" + location.host());
             command.add("--web.allowed-hosts=" + location.host());
             command.add("--web.port=0");
+            command.add(news.setting());
         }
         try {
             processes.put(name, ClusterProcess.start(location, command, logs.resolve(name + ".log")));
@@ -78,11 +81,22 @@ final class ClusterProcesses implements AutoCloseable {
         processes.remove(name);
     }
 
+    /** The vendor of news that the web processes know. */
+    NewsVendor news() {
+        return news;
+    }
+
+    /** The addresses of the running web processes. Safe for all threads. */
+    List<String> pages() {
+        return List.copyOf(processes.values()).stream()
+                .flatMap(process -> process.page().stream())
+                .toList();
+    }
+
     /** The response of the first web process that answers a GET. */
     Optional<JsonObject> rest(String path) {
-        return names().stream()
-                .filter(name -> group(name).equals("web"))
-                .flatMap(name -> get(name).page().flatMap(page -> HttpProbe.get(page + path)).stream())
+        return pages().stream()
+                .flatMap(page -> HttpProbe.get(page + path).stream())
                 .findFirst()
                 .map(JsonObject::new);
     }
@@ -142,5 +156,6 @@ final class ClusterProcesses implements AutoCloseable {
     @Override
     public void close() {
         processes.values().forEach(ClusterProcess::kill);
+        news.close();
     }
 }

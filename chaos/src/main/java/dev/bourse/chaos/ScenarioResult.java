@@ -33,6 +33,9 @@ record ScenarioResult(
 
     private static final int MAX_FAULTS = 20;
 
+    /** Time in which a web process loads the news that it has missed. */
+    private static final long NEWS_SECONDS = 20;
+
     /**
      * Metrics that must be 0 in all processes. Signals that a disconnected web process missed are reported, but they
      * are no fault, because the system does not wait for observers.
@@ -73,6 +76,8 @@ record ScenarioResult(
                 "signals: " + seen.signals() + " received, " + expected + " expected");
         check(faults, seen.repeated() == 0, seen.repeated() + " batches of signals arrived twice");
         check(faults, seen.missing() == 0, seen.missing() + " batches of signals are no longer in the log");
+        new Await().until(() -> processes.news().faults(processes.pages()).isEmpty(), NEWS_SECONDS);
+        faults.addAll(processes.news().faults(processes.pages()));
         compareSignals(expectedResult, observer, faults);
         compareStates(expectedResult, observer.newestStates(), faults);
         long[] ticks = compareBars(expectedResult, processes, faults);

@@ -145,6 +145,7 @@ final class ScenarioRun implements AutoCloseable {
         awaitOrThrow(processes::allReady);
         awaitOrThrow(() -> observer.count().signals() > 0);
         feedStart = Clock.SYSTEM.millis();
+        processes.news().start(processes::pages, ticks.seconds());
         report("all processes are running and signals arrive");
     }
 
@@ -271,6 +272,8 @@ final class ScenarioRun implements AutoCloseable {
         await.until(() -> observer.count().signals() >= expectedResult.signalCount(), timeoutSeconds);
         report("the results of " + ticks.seconds() + " s of ticks arrived " + (Clock.SYSTEM.millis() - feedStart)
                 + " ms after the first signal");
+        processes.news().close();
+        report(processes.news().accepted() + " news items were accepted");
         // Repeated signals would arrive now. Restarted partitions answer after they are up to date.
         await.sleep(3_000);
         await.until(processes::allReady, RECOVERY_SECONDS);

@@ -77,6 +77,7 @@ final class Packages {
             "marketdata.socket",
             "web",
             "web.bridge",
+            "web.news",
             "web.observe",
             "web.proxy",
             "web.rest",

@@ -20,14 +20,26 @@ public final class Logs {
     private final ReplayLog ticks;
     private final ReplayLog signals;
     private final Function<String, CheckpointStore> checkpoints;
+    private final SharedTexts news;
 
     private Logs(ReplayLog ticks, ReplayLog signals, Function<String, CheckpointStore> checkpoints) {
+        this(ticks, signals, checkpoints, SharedTexts.NONE);
+    }
+
+    private Logs(ReplayLog ticks, ReplayLog signals, Function<String, CheckpointStore> checkpoints, SharedTexts news) {
+        this.news = news;
         this.ticks = ticks;
         this.signals = signals;
         this.checkpoints = checkpoints;
     }
 
     static Logs of(Vertx vertx, HazelcastInstance hazelcast, LogOptions options) {
+        Logs logs = ofPartitions(vertx, hazelcast, options);
+        return new Logs(
+                logs.ticks, logs.signals, logs.checkpoints, new HazelcastTexts(vertx, hazelcast.getMap("bourse.news")));
+    }
+
+    private static Logs ofPartitions(Vertx vertx, HazelcastInstance hazelcast, LogOptions options) {
         if (options.folder().isPresent() && !options.keeps()) {
             return onDisk(vertx, options, options.folder().get());
         }
@@ -77,6 +89,11 @@ public final class Logs {
     /** The log of the newest signals. */
     public ReplayLog signals() {
         return signals;
+    }
+
+    /** The news items. */
+    public SharedTexts news() {
+        return news;
     }
 
     /** The checkpoints of a group. */

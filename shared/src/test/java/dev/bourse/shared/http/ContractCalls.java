@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * operations.
  */
 public final class ContractCalls {
-    private static final List<String> TEXTS =
-            List.of("1", "1.5", "abcd-1234", "CH", "2030-01-31", "0a".repeat(32), "10.0.0.0/8", "09:30");
+    private static final List<String> TEXTS = List.of(
+            "1", "1.5", "abcd-1234", "CH", "2030-01-31", "0a".repeat(32), "10.0.0.0/8", "09:30", "https://example.org");
 
     private ContractCalls() {}
 
@@ -137,7 +137,7 @@ public final class ContractCalls {
         Map<String, String> unexpected = new LinkedHashMap<>();
         for (Made made : all(document)) {
             for (Map.Entry<String, Made> slip : made.slips().entrySet()) {
-                if (slip.getValue().body() == null) {
+                if (made.body() == null && slip.getValue().body() == null) {
                     JsonObject problem = question.ask(slip.getValue().target());
                     String actual = "%s %s %s"
                             .formatted(problem.getValue("status"), problem.getValue("code"), problem.getValue("field"));

@@ -75,6 +75,14 @@ final class VenueIT {
         }
     }
 
+    @Test
+    void aVenueNeedsSymbols() {
+        Settings settings = Settings.of(Map.of("data.feed", "kraken"));
+        DataOptions.from(settings);
+
+        assertThat(settings.faults()).singleElement().asString().contains("such as kraken:BTC/USD");
+    }
+
     /** Plays 3,000 messages. The first outage needs more than one page of the history. */
     private static void playWithFaults(ReplayVenue venue) {
         venue.play(100, entry -> entry.fill() == null ? 1 : 2);

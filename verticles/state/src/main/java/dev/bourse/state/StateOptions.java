@@ -1,8 +1,8 @@
 package dev.bourse.state;
 
-import dev.bourse.shared.config.LatenessOptions;
 import dev.bourse.shared.calendar.TradingCalendar;
 import dev.bourse.shared.config.CalendarOptions;
+import dev.bourse.shared.config.LatenessOptions;
 import dev.bourse.shared.config.LayoutOptions;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.message.StateLayout;

@@ -5,6 +5,7 @@ import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.launch.DedicatedVertx;
 import dev.bourse.shared.launch.Group;
 import dev.bourse.web.market.ConflatingBuffer;
+import dev.bourse.web.news.NewsService;
 import dev.bourse.web.observe.MarketObserver;
 import dev.bourse.web.proxy.Upstreams;
 import io.vertx.core.Future;
@@ -41,6 +42,7 @@ public final class WebGroup implements Group {
     @Override
     public void check(Settings settings) {
         WebOptions.from(settings);
+        NewsService.Options.from(settings);
     }
 
     @Override
@@ -55,7 +57,8 @@ public final class WebGroup implements Group {
                 node.clock(),
                 node.telemetry().flow(),
                 node.logs().signals());
-        WebServer server = new WebServer(node, options, localUpstreams, updates, observer::refresh);
+        NewsService news = new NewsService(node, NewsService.Options.from(settings));
+        WebServer server = new WebServer(node, options, localUpstreams, updates, news, observer::refresh);
         node.telemetry().health().ready("web", observer::readiness);
         return vertx.deployVerticle(server)
                 .compose(deployed -> node.vertx().deployVerticle(observer))

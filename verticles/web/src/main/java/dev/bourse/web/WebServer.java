@@ -12,6 +12,7 @@ import dev.bourse.web.market.InstrumentTable;
 import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.SignalLog;
 import dev.bourse.web.market.SortedRowsCache;
+import dev.bourse.web.news.NewsService;
 import dev.bourse.web.observe.HistoryQueries;
 import dev.bourse.web.observe.OwnerQueries;
 import dev.bourse.web.proxy.ApiProxy;
@@ -60,6 +61,7 @@ public final class WebServer extends VerticleBase {
     private final AtomicReference<@Nullable Universe> changed = new AtomicReference<>();
     private final SortedRowsCache sortedRowsCache;
     private final Charts charts;
+    private final NewsService news;
     private final BrowserClients clients;
     private volatile int port;
 
@@ -72,11 +74,13 @@ public final class WebServer extends VerticleBase {
             WebOptions options,
             Upstreams localUpstreams,
             ConflatingBuffer updates,
+            NewsService news,
             Runnable onInstrumentsAdded) {
         this.node = node;
         this.options = options;
         this.upstreams = localUpstreams.except(options.upstreams());
         this.updates = updates;
+        this.news = news;
         this.onInstrumentsAdded = onInstrumentsAdded;
         this.sortedRowsCache =
                 new SortedRowsCache(market, options.intervals().order().toMillis());
@@ -103,12 +107,14 @@ public final class WebServer extends VerticleBase {
         node.instruments().onChange((change, universe) -> changed.set(universe));
         setInstruments(node.instruments().universe());
         HistoryQueries history = new HistoryQueries(node.vertx(), context);
-        RestApi rest = new RestApi(market, signals, sortedRowsCache, owners, history);
+        RestApi rest = new RestApi(market, signals, sortedRowsCache, owners, history, news);
         Bridge bridge = new Bridge(clients, options.sockets(), node.clock(), node.telemetry());
         vertx.setPeriodic(
                 Math.max(1, options.intervals().frame().toMillis() / CHECKS_PER_FRAME),
                 timer -> update(owners, history, bridge));
-        return vertx.executeBlocking(() -> StaticFileHandler.load(WebServer.class.getClassLoader()))
+        return news.start(context)
+                .compose(
+                        loaded -> vertx.executeBlocking(() -> StaticFileHandler.load(WebServer.class.getClassLoader())))
                 .compose(files -> rest.router(vertx).compose(api -> listen(router(files, api, bridge))));
     }
 

@@ -2,6 +2,7 @@ package dev.bourse.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.shared.bus.Stage;
 import dev.bourse.shared.cluster.Eventually;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.http.Contract;
@@ -66,6 +67,19 @@ class RestIT {
     }
 
     @Test
+    void onlyAnInstrumentOfAnotherVenueHasABook() throws Exception {
+        JsonArray books = new JsonArray("""
+            [{"venue":"kraken","time":1000,"bids":[{"price":"1.5","quantity":"2"}],"asks":[]}]\
+            """);
+        CLUSTER.vertx.eventBus().consumer(Stage.venueBook(5), query -> query.reply(books));
+
+        assertThat(valid("venueBooks", get("/v1/analysis/books/S00005")).getJsonArray("books"))
+                .isEqualTo(books);
+        assertThat(valid("venueBooks", get("/v1/analysis/books/S00006")).getJsonArray("books"))
+                .isEmpty();
+    }
+
+    @Test
     void instrumentsAreFoundBySearchInPages() throws Exception {
         JsonObject page = valid("analysisInstruments", get("/v1/analysis/instruments?search=s0001&offset=1&limit=2"));
         assertThat(page).isEqualTo(new JsonObject("""
@@ -124,14 +138,14 @@ class RestIT {
         "/v1/analysis/instruments?limit=10001, limit",
         "/v1/analysis/instruments?limit=1.5, limit",
         "/v1/analysis/instruments?colour=red, colour",
-        "/v1/analysis/states/no%20symbol, symbol",
-        "/v1/analysis/states/aaaaaaaaaabbbbbbbbbbccccccccccddd, symbol",
+        "/v1/analysis/states/no%22symbol, symbol",
+        "/v1/analysis/states/aaaaaaaaaabbbbbbbbbbccccccccccdddaaaaaaaaaabbbbbbbbbbccccccccccddd, symbol",
         "/v1/analysis/candles/S00001?period=5x, period",
         "/v1/analysis/candles/S00001?indicators=rsi:0, indicators",
         "/v1/analysis/candles/S00001?resolution=1, resolution",
         "/v1/analysis/candles/S00001?resolution=60&limit=0, limit",
         "/v1/analysis/candles/S00001?resolution=60&limit=5001, limit",
-        "/v1/analysis/candles/$?resolution=60, symbol",
+        "/v1/analysis/candles/%2C?resolution=60, symbol",
         "/v1/analysis/signals?symbol=%22, symbol",
         "/v1/analysis/signals?engine=a%2Fb, engine",
         "/v1/analysis/signals?limit=0, limit",

@@ -71,6 +71,7 @@ public enum ErrorCode {
     INVALID_AMOUNT(400, "An amount must be above 0"),
     AMOUNT_OVERFLOW(422, "The asset's total over all accounts would be too large"),
     INVALID_REFERENCE(400, "A transfer's reference has 1 to 36 printable ASCII characters"),
+    DUPLICATE_NEWS_ID(409, "The vendor used the id for another news item"),
     DUPLICATE_REFERENCE(409, "The account used the reference for another transfer"),
     TRANSFER_REPEATED(409, "The same transfer was made before, or is in this state already"),
     UNKNOWN_TRANSFER(404, "The transfer does not exist, or is too old to be changed"),

@@ -1,11 +1,11 @@
 package dev.bourse.data.feed;
 
-import dev.bourse.data.vendor.Tokens;
 import dev.bourse.data.vendor.Vendor;
 import dev.bourse.data.vendor.VendorRecordHandler;
 import dev.bourse.shared.config.HostPort;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.config.StartFailure;
+import dev.bourse.shared.http.Tokens;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;

@@ -2,10 +2,10 @@ package dev.bourse.data.feed;
 
 import dev.bourse.data.record.InstrumentDirectory;
 import dev.bourse.data.record.SymbolCache;
-import dev.bourse.data.vendor.Tokens;
 import dev.bourse.data.vendor.VendorFields;
 import dev.bourse.shared.config.HostPort;
 import dev.bourse.shared.config.Settings;
+import dev.bourse.shared.http.Tokens;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.InstrumentDraft;
 import java.net.InetAddress;
@@ -18,12 +18,7 @@ final class NetworkFeeds {
 
     /** The tokens of {@code key}. Without tokens, an address that other machines can reach is a fault. */
     static Tokens tokens(Settings settings, String key, String addressKey, HostPort address) {
-        Tokens tokens = Tokens.parse("");
-        try {
-            tokens = Tokens.parse(settings.secret(key).orElse(""));
-        } catch (IllegalArgumentException wrong) {
-            settings.fault(key, String.valueOf(wrong.getMessage()));
-        }
+        Tokens tokens = Tokens.from(settings, key);
         if (tokens.isOpen() && !isLoopback(address.host())) {
             settings.fault(
                     addressKey,

@@ -1,9 +1,9 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.vendor.NdjsonBody;
-import dev.bourse.data.vendor.Tokens;
 import dev.bourse.data.vendor.Vendor;
 import dev.bourse.data.vendor.VendorRecordHandler;
+import dev.bourse.shared.http.Tokens;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;

@@ -28,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -185,16 +187,20 @@ final class VenueSession implements VenueConnection.Listener {
         if (book.time() > 0) {
             document.put("time", book.time() * 1_000);
         }
-        return JsonArray.of(document.put("bids", levels(book.bids(depth))).put("asks", levels(book.asks(depth))));
+        List<VenueEvent.Level> bids = book.bids(depth);
+        List<VenueEvent.Level> asks = book.asks(depth);
+        UnaryOperator<VenueEvent.Level> aligned =
+                market.aligning(Stream.concat(bids.stream(), asks.stream()).toList());
+        return JsonArray.of(document.put("bids", levels(bids.stream().map(aligned)))
+                .put("asks", levels(asks.stream().map(aligned))));
     }
 
-    private JsonArray levels(List<VenueEvent.Level> levels) {
-        return new JsonArray(levels.stream()
-                .map(level -> JsonObject.of(
+    private static JsonArray levels(Stream<VenueEvent.Level> levels) {
+        return new JsonArray(levels.map(level -> JsonObject.of(
                         "price",
-                        market.price(level).toPlainString(),
+                        level.price().toPlainString(),
                         "quantity",
-                        market.size(level).toPlainString()))
+                        level.size().toPlainString()))
                 .toList());
     }
 

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,14 +85,17 @@ public final class VenueMarket {
         }
     }
 
-    /** The price with at least the decimals of the instrument. */
-    public BigDecimal price(Level level) {
-        return scaled(level.price(), instrument.priceDecimals());
-    }
-
-    /** The size with at least the decimals of the instrument. */
-    public BigDecimal size(Level level) {
-        return scaled(level.size(), instrument.sizeDecimals());
+    /** Gives these levels the same decimals: those of the instrument, or more if one of them needs more. */
+    public UnaryOperator<Level> aligning(List<Level> levels) {
+        int price = levels.stream()
+                .map(Level::price)
+                .mapToInt(Listing::decimalsOf)
+                .reduce(instrument.priceDecimals(), Math::max);
+        int size = levels.stream()
+                .map(Level::size)
+                .mapToInt(Listing::decimalsOf)
+                .reduce(instrument.sizeDecimals(), Math::max);
+        return level -> new Level(level.price().setScale(price), level.size().setScale(size));
     }
 
     private void quote(Predicate<LiveTick> target) {
@@ -117,8 +121,8 @@ public final class VenueMarket {
 
     /** Null if a number is out of range, which counts as a rejection. */
     private @Nullable LiveTick tick(long time, Level level, int flags) {
-        BigDecimal price = price(level);
-        BigDecimal size = size(level);
+        BigDecimal price = scaled(level.price(), instrument.priceDecimals());
+        BigDecimal size = scaled(level.size(), instrument.sizeDecimals());
         boolean priceFits = fits(price.abs(), Instrument.MAX_PRICE);
         if (!priceFits || !fits(size, Instrument.MAX_SIZE)) {
             count(

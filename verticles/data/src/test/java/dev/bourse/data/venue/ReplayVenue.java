@@ -55,7 +55,9 @@ public final class ReplayVenue {
 
     /** @param times how often a message is sent */
     public void play(int messages, ToIntFunction<Tape.Entry> times) {
-        while (!tryPlay(messages, times)) { Eventually.equal(true, this::hasSubscriber); }
+        while (!tryPlay(messages, times)) {
+            Eventually.equal(true, this::hasSubscriber);
+        }
     }
 
     /** Ends the connections. The market goes on for some messages before a client can connect again. */
@@ -79,7 +81,9 @@ public final class ReplayVenue {
         position += messages;
     }
 
-private synchronized boolean hasSubscriber() { return !subscribers.isEmpty(); }
+    private synchronized boolean hasSubscriber() {
+        return !subscribers.isEmpty();
+    }
 
     private synchronized boolean tryPlay(int messages, ToIntFunction<Tape.Entry> times) {
         if (subscribers.isEmpty()) {

@@ -174,8 +174,8 @@ final class VenueMarketTest {
         }
 
         assertThat(events).last().isEqualTo("prices have left the range of the snapshot");
-assertThat(built.size()).isEqualTo(2_463);
-assertThat(built)
+        assertThat(built.size()).isEqualTo(2_463);
+        assertThat(built)
                 .allSatisfy((number, best) ->
                         assertThat(best).isEqualTo(quoted.floorEntry(number).getValue()));
     }

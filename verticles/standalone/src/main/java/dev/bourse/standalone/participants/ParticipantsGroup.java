@@ -31,6 +31,7 @@ public final class ParticipantsGroup implements Group {
     private @Nullable GatewayCalls calls;
     private @Nullable ParticipantScheduler participants;
     private boolean stopped;
+    private long newsTimer = -1;
     private volatile String announcement = "";
 
     /** @param gateway the gateway, deployed before this group */
@@ -77,6 +78,7 @@ public final class ParticipantsGroup implements Group {
         Promise<Void> done = Promise.promise();
         groupContext.runOnContext(called -> {
             stopped = true;
+            groupContext.owner().cancelTimer(newsTimer);
             if (participants != null) {
                 participants.stop();
             }
@@ -118,6 +120,7 @@ public final class ParticipantsGroup implements Group {
                 .onSuccess(ready -> {
                     if (!stopped) {
                         scheduler.start();
+                        newsTimer = SimulatedNews.start(node, stocks, options.seed());
                         LOG.info("simulated participants trade {} stocks", stocks.size());
                     }
                 })

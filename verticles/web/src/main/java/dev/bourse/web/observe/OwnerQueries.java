@@ -13,10 +13,15 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Queries the owners of states and signals. Call it on the clients' context. The answers arrive on the same context.
@@ -87,11 +92,29 @@ public final class OwnerQueries {
         return send(Stage.SIGNALS, instrument, query);
     }
 
+    /** The books of an instrument at other venues. Empty if no feed follows it. */
+    public Future<JsonArray> venueBooks(int instrument, int depth) {
+        DeliveryOptions options = new DeliveryOptions().setSendTimeout(timeout.toMillis());
+        return send(() -> clustered
+                .eventBus()
+                .<JsonArray>request(Stage.venueBook(instrument), depth, options)
+                .map(answer -> answer.body())
+                .recover(failure ->
+                        failure instanceof ReplyException reply && reply.failureType() == ReplyFailure.NO_HANDLERS
+                                ? Future.succeededFuture(JsonArray.of())
+                                : Future.failedFuture(failure)));
+    }
+
     private static JsonObject query(String op, int instrument) {
         return new JsonObject().put("op", op).put("instrument", instrument);
     }
 
     private <T> Future<T> send(Stage stage, int instrument, JsonObject query) {
+        String address = stage.query(partitions.of(instrument));
+        return send(() -> OwnerQuery.send(clustered, address, query, timeout, retries));
+    }
+
+    private <T> Future<T> send(Supplier<Future<T>> query) {
         if (inFlight >= maxInFlight) {
             failures.increment();
             return Future.failedFuture(new Overloaded(inFlight));
@@ -99,8 +122,7 @@ public final class OwnerQueries {
         inFlight++;
         long startedNanos = System.nanoTime();
         Promise<T> promise = Promise.promise();
-        String address = stage.query(partitions.of(instrument));
-        clusterContext.runOnContext(now -> OwnerQuery.<T>send(clustered, address, query, timeout, retries)
+        clusterContext.runOnContext(now -> query.get()
                 .onComplete(
                         answer -> callerContext.runOnContext(back -> {
                             inFlight--;

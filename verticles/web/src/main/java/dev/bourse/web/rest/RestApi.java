@@ -22,6 +22,7 @@ import dev.bourse.web.market.SignalLog;
 import dev.bourse.web.market.Sort;
 import dev.bourse.web.market.SortedRows;
 import dev.bourse.web.market.SortedRowsCache;
+import dev.bourse.web.news.NewsService;
 import dev.bourse.web.observe.HistoryQueries;
 import dev.bourse.web.observe.OwnerQueries;
 import io.vertx.core.Future;
@@ -30,6 +31,7 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.handler.BodyHandler;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,24 +57,28 @@ public final class RestApi {
     private static final int SIGNALS_OF_STATE = 200;
 
     private static final int RETRY_SECONDS = 1;
+    private static final int MAX_BODY_BYTES = 32 * 1024;
 
     private final MarketView market;
     private final SignalLog signals;
     private final SortedRowsCache sortedRowsCache;
     private final OwnerQueries owners;
     private final HistoryQueries history;
+    private final NewsService news;
 
     public RestApi(
             MarketView market,
             SignalLog signals,
             SortedRowsCache sortedRowsCache,
             OwnerQueries owners,
-            HistoryQueries history) {
+            HistoryQueries history,
+            NewsService news) {
         this.market = market;
         this.signals = signals;
         this.sortedRowsCache = sortedRowsCache;
         this.owners = owners;
         this.history = history;
+        this.news = news;
     }
 
     /** Creates the router of all operations. Fails if the contract cannot be read. */
@@ -83,9 +89,13 @@ public final class RestApi {
                     .put("analysisInstruments", answering(this::instruments))
                     .put("analysisState", answering(this::state))
                     .put("analysisCandles", answering(request -> candles(vertx, request)))
+                    .put("venueBooks", answering(this::books))
+                    .put("listNews", answering(news::list))
+                    .put("sendNews", answering(news::accept))
                     .put("signals", answering(this::signals));
             Router router = Router.router(vertx);
             router.get("/openapi.json").handler(context -> Responses.send(context, Reply.ok(all)));
+            router.post(PREFIX + "/news").handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));
             router.route().subRouter(ContractRouter.create(vertx, contract, operations));
             return router;
         });
@@ -168,6 +178,12 @@ public final class RestApi {
             throw Problem.of(ErrorCode.INVALID_PARAMETER, name + ": " + invalid.getMessage())
                     .field(name);
         }
+    }
+
+    private Future<JsonObject> books(ApiRequest request) {
+        Instrument instrument = instrument(request.required("symbol"));
+        return owners.venueBooks(instrument.id(), request.number("depth", 20))
+                .map(books -> JsonObject.of("symbol", instrument.symbol(), "books", books));
     }
 
     private Future<JsonObject> signals(ApiRequest request) {

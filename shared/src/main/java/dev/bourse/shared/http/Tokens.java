@@ -1,9 +1,12 @@
-package dev.bourse.data.vendor;
+package dev.bourse.shared.http;
 
+import dev.bourse.shared.config.Settings;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
@@ -35,6 +38,21 @@ public final class Tokens implements BiPredicate<String, String> {
             }
         }
         return new Tokens(tokens);
+    }
+
+    /** Reads a secret setting. An invalid value becomes a fault of the settings. */
+    public static Tokens from(Settings settings, String key) {
+        try {
+            return parse(settings.secret(key).orElse(""));
+        } catch (IllegalArgumentException wrong) {
+            settings.fault(key, String.valueOf(wrong.getMessage()));
+            return parse("");
+        }
+    }
+
+    /** The vendor with this token. */
+    public Optional<String> vendor(String token) {
+        return byVendor.keySet().stream().filter(vendor -> test(vendor, token)).min(Comparator.naturalOrder());
     }
 
     /** Whether no vendor needs a token. */

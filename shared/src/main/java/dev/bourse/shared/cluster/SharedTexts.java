@@ -1,0 +1,44 @@
+package dev.bourse.shared.cluster;
+
+import io.vertx.core.Future;
+import org.jspecify.annotations.Nullable;
+
+/** Texts by key that all processes share. Each has a backup, and is stored like the logs. Safe for all threads. */
+public interface SharedTexts {
+    /** Stores nothing, for benchmarks and tests. */
+    SharedTexts NONE = new SharedTexts() {
+        @Override
+        public Future<Void> follow(Listener listener) {
+            return Future.succeededFuture();
+        }
+
+        @Override
+        public Future<String> putIfAbsent(String key, String text) {
+            return Future.succeededFuture(text);
+        }
+
+        @Override
+        public Future<Void> remove(String key) {
+            return Future.succeededFuture();
+        }
+    };
+
+    /** Receives changes one after the other, on any thread. */
+    @FunctionalInterface
+    interface Listener {
+        /** @param text null if the key was removed */
+        void changed(String key, @Nullable String text);
+    }
+
+    /** Reports all texts, and then each change. Completes when the present ones are reported. */
+    Future<Void> follow(Listener listener);
+
+    /**
+     * Stores a text unless the key has one. Returns the text of the key when its backup has it. A failed call may be
+     * repeated.
+     */
+    Future<String> putIfAbsent(String key, String text);
+
+    /** Removes the text of a key, if it has one. */
+    Future<Void> remove(String key);
+}

@@ -1,0 +1,66 @@
+package dev.bourse.web.news;
+
+import dev.bourse.shared.cluster.SharedTexts;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A piece of news about one or more instruments.
+ *
+ * @param id unique among the items of its vendor
+ * @param time of publication, in microseconds since 1970
+ * @param simulated whether the item is made up
+ */
+public record NewsItem(
+        String vendor,
+        String id,
+        long time,
+        List<String> symbols,
+        String headline,
+        Optional<String> summary,
+        Optional<String> url,
+        boolean simulated) {
+    /** Names each symbol once. */
+    public NewsItem {
+        symbols = symbols.stream().distinct().toList();
+    }
+
+    /** Reads the result of {@link #toJson}. */
+    public static NewsItem of(JsonObject json) {
+        return new NewsItem(
+                json.getString("vendor"),
+                json.getString("id"),
+                json.getLong("time"),
+                json.getJsonArray("symbols").stream().map(String.class::cast).toList(),
+                json.getString("headline"),
+                Optional.ofNullable(json.getString("summary")),
+                Optional.ofNullable(json.getString("url")),
+                json.getBoolean("simulated", false));
+    }
+
+    /** The document of the REST API. */
+    public JsonObject toJson() {
+        JsonObject json = new JsonObject()
+                .put("vendor", vendor)
+                .put("id", id)
+                .put("time", time)
+                .put("symbols", new JsonArray(symbols))
+                .put("headline", headline);
+        summary.ifPresent(text -> json.put("summary", text));
+        url.ifPresent(text -> json.put("url", text));
+        return json.put("simulated", simulated);
+    }
+
+    /** Stores this item unless its vendor has used the id. Returns the item that has the id. */
+    public Future<NewsItem> storeIn(SharedTexts news) {
+        return news.putIfAbsent(key(), toJson().encode()).map(stored -> of(new JsonObject(stored)));
+    }
+
+    /** The name of a vendor has no comma. */
+    String key() {
+        return vendor + ',' + id;
+    }
+}

@@ -1,0 +1,135 @@
+package dev.bourse.web.news;
+
+import dev.bourse.shared.cluster.Node;
+import dev.bourse.shared.config.Settings;
+import dev.bourse.shared.http.ApiRequest;
+import dev.bourse.shared.http.Tokens;
+import dev.bourse.shared.http.problem.ErrorCode;
+import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.shared.telemetry.Counter;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Accepts and lists news, see {@code docs/news.md}. Used on the clients' context. */
+public final class NewsService {
+    private static final String BEARER = "Bearer ";
+    private static final long AHEAD_MILLIS = 60_000;
+    private static final long TRIM_MILLIS = 1_000;
+    private static final int MOST_IN_FLIGHT = 256;
+
+    private final Node node;
+    private final Options options;
+    private final NewsIndex index = new NewsIndex();
+    private final List<Consumer<NewsItem>> listeners = new ArrayList<>();
+    private final Counter received;
+    private final Counter failures;
+    private int inFlight;
+
+    /**
+     * The options of the news.
+     *
+     * @param tokens vendors that may send items. Without tokens, none may
+     * @param kept number of items of each vendor
+     */
+    public record Options(Tokens tokens, int kept) {
+        /** Reads {@code news.*}. */
+        public static Options from(Settings settings) {
+            return new Options(Tokens.from(settings, "news.tokens"), settings.integer("news.kept", 5_000, 1, 100_000));
+        }
+    }
+
+    public NewsService(Node node, Options options) {
+        this.node = node;
+        this.options = options;
+        this.received = node.telemetry().counter("news.items", "News items that this process has seen");
+        this.failures = node.telemetry().counter("news.failures", "News items that their vendor has to send again");
+    }
+
+    /** Loads the stored items, and follows those that any process accepts. */
+    public Future<Void> start(Context context) {
+        // A removal that fails is repeated, since its item stays in the index.
+        context.owner()
+                .setPeriodic(
+                        TRIM_MILLIS,
+                        due -> index.beyond(options.kept())
+                                .forEach(item -> node.logs().news().remove(item.key())));
+        return on(context, node.logs().news().follow((key, text) -> context.runOnContext(now -> changed(key, text))));
+    }
+
+    /** Calls a listener for each new item. */
+    public void onItem(Consumer<NewsItem> listener) {
+        listeners.add(listener);
+    }
+
+    /** Answers {@code listNews}. */
+    public Future<JsonObject> list(ApiRequest request) {
+        List<NewsItem> items = index.newest(
+                request.text("symbol"), request.whole("endTime", Long.MAX_VALUE), request.number("limit", 100));
+        return Future.succeededFuture(JsonObject.of(
+                "items", new JsonArray(items.stream().map(NewsItem::toJson).toList())));
+    }
+
+    /** Answers {@code sendNews} when the item and its backup are stored. */
+    public Future<JsonObject> accept(ApiRequest request) {
+        NewsItem item = item(request);
+        if (inFlight >= MOST_IN_FLIGHT) {
+            failures.increment();
+            throw Problem.of(ErrorCode.OVERLOADED).retryAfter(1);
+        }
+        inFlight++;
+        return on(Vertx.currentContext(), item.storeIn(node.logs().news())).transform(stored -> {
+            inFlight--;
+            if (stored.failed()) {
+                failures.increment();
+                throw Problem.of(ErrorCode.UNAVAILABLE, "The item may not be stored. Send it again")
+                        .retryAfter(1);
+            }
+            if (!stored.result().equals(item)) {
+                throw Problem.of(ErrorCode.DUPLICATE_NEWS_ID).field("id");
+            }
+            return Future.succeededFuture(item.toJson());
+        });
+    }
+
+    private NewsItem item(ApiRequest request) {
+        String vendor = Optional.ofNullable(request.authorization())
+                .filter(header -> header.startsWith(BEARER))
+                .flatMap(header -> options.tokens().vendor(header.substring(BEARER.length())))
+                .orElseThrow(() -> Problem.of(
+                                ErrorCode.NOT_AUTHENTICATED, "The call needs a token of the setting news.tokens")
+                        .field("Authorization"));
+        NewsItem item = NewsItem.of(new JsonObject(Objects.requireNonNull(request.body())).put("vendor", vendor));
+        if (item.time() / 1_000 > node.clock().millis() + AHEAD_MILLIS) {
+            throw Problem.of(
+                            ErrorCode.INVALID_FIELD,
+                            "time: " + item.time() + " is not allowed; allowed is at most 60 s in the future")
+                    .field("time");
+        }
+        return item;
+    }
+
+    private void changed(String key, @Nullable String text) {
+        if (text == null) {
+            index.remove(key);
+            return;
+        }
+        NewsItem item = NewsItem.of(new JsonObject(text));
+        index.add(item);
+        received.increment();
+        listeners.forEach(listener -> listener.accept(item));
+    }
+
+    /** The cluster has another Vert.x than the clients. */
+    private static <T> Future<T> on(Context context, Future<T> future) {
+        return Future.fromCompletionStage(future.toCompletionStage(), context);
+    }
+}
