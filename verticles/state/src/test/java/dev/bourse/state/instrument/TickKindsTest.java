@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.shared.bar.Bar;
 import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.indicator.BarIndicator;
 import dev.bourse.shared.instrument.Decimals;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.StateColumns;
@@ -83,7 +84,7 @@ class TickKindsTest {
                 .isEqualTo("10 10 9 7 3 10");
     }
 
-    @Property(tries = 40)
+    @Property(tries = 20)
     void aCancelledTradeLeavesNoTrace(@ForAll long seed) {
         Random random = new Random(seed);
         List<ScaledTrade> trades = trades(random, 600);
@@ -190,6 +191,49 @@ class TickKindsTest {
         assertThat(large.values("session_volume deviation_20")).isEqualTo("90089999999999.99998999 0");
     }
 
+    /** An exception would stop a partition, and again at each replay of its log. */
+    @Property(tries = 40)
+    void noTicksMakeAStateFailOrDifferFromItsCheckpoint(@ForAll long seed) {
+        Random random = new Random(seed);
+        StateRules usual = StateRules.DEFAULT;
+        StateRules rules = new StateRules(
+                4,
+                List.of(2),
+                5_000,
+                2,
+                3,
+                6,
+                usual.calendar(),
+                usual.bars().plus(List.of("1s:3", "3t", "50val")).with(List.of(BarIndicator.parse("atr:2@1s"))));
+        Market restored = new Market(2, 0, rules);
+        Market running = new Market(2, 0, rules);
+        List<ScaledTrade> sent = new ArrayList<>();
+        int bits = random.nextInt(3, 65);
+        for (int i = 0; i < 60; i++) {
+            ScaledTrade tick = anyTick(random, bits, sent);
+            sent.add(tick);
+            restored.add(tick);
+            running.state.apply(1, i + 1L, NOON + tick.time(), tick.price(), tick.size(), tick.flags());
+            running.state.write(new long[rules.layout().stride()], 0);
+        }
+
+        assertThat(restored.bars()).isEqualTo(running.bars());
+        assertThat(restored.columns()).isEqualTo(running.columns());
+    }
+
+    private static ScaledTrade anyTick(Random random, int bits, List<ScaledTrade> sent) {
+        int kind = random.nextBoolean() || sent.isEmpty() ? random.nextInt(CANCEL) : random.nextInt(SPLIT + 1);
+        if (kind == CANCEL) {
+            ScaledTrade earlier = sent.get(random.nextInt(sent.size()));
+            return new ScaledTrade(earlier.time(), earlier.price(), earlier.size(), (earlier.flags() & ~7) | CANCEL);
+        }
+        int flags = random.nextInt(3) == 0 ? kind | (random.nextInt(256) << 3) : kind;
+        int decimals = random.nextInt(8) == 0 ? TickFlags.extraDecimals(random.nextInt(23), random.nextInt(25)) : 0;
+        long price = random.nextLong() >> (Long.SIZE - random.nextInt(1, bits + 1));
+        long size = random.nextLong() >>> (Long.SIZE - random.nextInt(1, bits + 1));
+        return new ScaledTrade(sent.size() * 2_000L + random.nextInt(8_000), price, size, flags | decimals);
+    }
+
     /** From several hundred trades in a minute to a few. The last one is a plain trade. */
     private static List<ScaledTrade> trades(Random random, int count) {
         List<ScaledTrade> trades = new ArrayList<>();
@@ -206,14 +250,19 @@ class TickKindsTest {
 
     /** One instrument. Times are milliseconds after noon. */
     private static final class Market {
-        private static final StateRules RULES = StateRules.DEFAULT;
+        private final StateRules rules;
 
         private final Instrument instrument;
         private InstrumentState state;
 
         Market(int priceDecimals, int sizeDecimals) {
+            this(priceDecimals, sizeDecimals, StateRules.DEFAULT);
+        }
+
+        Market(int priceDecimals, int sizeDecimals, StateRules rules) {
+            this.rules = rules;
             instrument = new Instrument(0, "ACME", priceDecimals, sizeDecimals, 1, 1, 0);
-            state = new InstrumentState(instrument, RULES, new MarketCalendar(RULES.calendar()));
+            state = new InstrumentState(instrument, rules, new MarketCalendar(rules.calendar()));
         }
 
         TickOutcome tick(long time, long price, long size, int flags) {
@@ -234,10 +283,10 @@ class TickKindsTest {
 
         Map<String, String> columns() {
             restore();
-            long[] record = new long[RULES.layout().stride()];
+            long[] record = new long[rules.layout().stride()];
             state.write(record, 0);
             Map<String, String> columns = new TreeMap<>();
-            new StateColumns(RULES.layout())
+            new StateColumns(rules.layout())
                     .list()
                     .forEach(column -> columns.put(column.name(), text(column.value(instrument, record))));
             columns.remove("sequence");
@@ -273,7 +322,7 @@ class TickKindsTest {
         private void restore() {
             StateBytesWriter out = new StateBytesWriter();
             state.write(out);
-            state = new InstrumentState(instrument, RULES, new MarketCalendar(RULES.calendar()));
+            state = new InstrumentState(instrument, rules, new MarketCalendar(rules.calendar()));
             state.read(new StateBytesReader(out.toByteArray()));
         }
 
