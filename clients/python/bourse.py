@@ -117,6 +117,36 @@ class Bourse:
             yield from page
             last = int(page[-1]["id"])
 
+    # --- subscriptions ----------------------------------------------------------------------------
+
+    def subscribe(self, channel, *patterns, missed=None):
+        """Yields the "states", "signals", "news" or "trades" of all symbols that match a pattern such as "BANK*".
+
+        It connects again by itself. A slow loop gets only the newest state of each instrument. If other
+        items may have been left out, it calls `missed()`.
+        """
+        path = "/v1/marketdata/stream" if channel == "trades" else "/v1/analysis/stream"
+        wait = _Backoff()
+        interrupted = False
+        while True:
+            try:
+                with _Stream(self._url, path) as stream:
+                    for pattern in patterns or ["*"]:
+                        stream.send({"type": "subscribe", "channel": channel, "symbol": pattern})
+                    for message in stream:
+                        if message["type"] == "problem":
+                            raise _problem(message["problem"]["status"], message["problem"])
+                        wait.reset()
+                        if missed and (interrupted or message["type"] == "missed"):
+                            missed()
+                        interrupted = False
+                        if message["type"] == channel:
+                            symbol = {"symbol": message["symbol"]} if "symbol" in message else {}
+                            yield from ({**symbol, **item} for item in message[channel])
+            except (OSError, http.client.HTTPException):
+                interrupted = True
+                wait.sleep()
+
     # --- trading ----------------------------------------------------------------------------------
 
     def buy(self, symbol, quantity, price=None, **fields):

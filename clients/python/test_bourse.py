@@ -53,6 +53,11 @@ class BourseTest(unittest.TestCase):
         stored = self.public.call("GET", "/v1/marketdata/trades", symbol=SYMBOL, after=after, limit=3)["trades"]
         self.assertEqual(stored, live)
 
+    def test_a_pattern_selects_instruments(self):
+        for channel in ("states", "signals", "trades"):
+            for item in itertools.islice(self.public.subscribe(channel, "*1", "A*"), 3):
+                self.assertRegex(item["symbol"], "1$|^A")
+
     def test_a_key_signs_requests(self):
         key = self.trader.call("POST", "/v1/key", {"label": "test", "scopes": ["read"]})
         program = Bourse(URL, key=key["key"], secret=key["secret"])

@@ -7,9 +7,11 @@ import { pathOf, Problem, request, type Query } from './request.ts';
 import { Retry } from './retry.ts';
 import { Session } from './session.ts';
 import { randomId, sign, type Signature } from './signature.ts';
+import { followPatterns } from './subscription.ts';
 import type {
   AccountEvent,
   Candle,
+  ChannelItems,
   MarketInstrument,
   NewOrder,
   Order,
@@ -117,6 +119,19 @@ export class Bourse {
   /** Each trade once and in order: from now on, or after the trade with the id `after`. */
   trades(symbol: string, after?: string): AsyncGenerator<Trade> {
     return followTrades(this, symbol, after);
+  }
+
+  /**
+   * The items of all symbols that match a pattern such as `BANK*`. It connects again by itself. A slow loop gets only
+   * the newest state of each instrument. If other items may have been left out, it calls `missed`.
+   */
+  subscribe<C extends keyof ChannelItems>(
+    channel: C,
+    patterns: readonly string[] = ['*'],
+    missed: () => void = () => undefined,
+  ): AsyncGenerator<ChannelItems[C]> {
+    const open = channelAt(this.urlOf(channel === 'trades' ? '/v1/marketdata/stream' : '/v1/analysis/stream'));
+    return followPatterns(open, this.clock, channel, patterns, missed) as AsyncGenerator<ChannelItems[C]>;
   }
 
   /** Market data for a page, which shows order books and trades of one instrument at a time. */

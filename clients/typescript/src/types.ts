@@ -213,3 +213,32 @@ export interface Trade {
   readonly quantity: string;
   readonly aggressor: Aggressor;
 }
+
+/** The state of an instrument. The further columns are those of docs/analysis.md. Unknown values are absent. */
+export interface AnalysisState {
+  readonly symbol: string;
+  readonly sequence: number;
+  readonly time: number;
+  readonly last?: string;
+  readonly [column: string]: string | number | undefined;
+}
+
+/** An engine has put an instrument into another class. The strength is in 1/10,000. */
+export interface AnalysisSignal {
+  readonly symbol: string;
+  readonly sequence: number;
+  readonly time: number;
+  readonly engine: string;
+  readonly version: string;
+  readonly class: string;
+  readonly strength: number;
+  readonly price?: string;
+}
+
+/** The items of each channel that takes patterns. */
+export interface ChannelItems {
+  readonly states: AnalysisState;
+  readonly signals: AnalysisSignal;
+  readonly news: { readonly symbols: readonly string[]; readonly time: number; readonly headline: string };
+  readonly trades: Trade & { readonly symbol: string };
+}

@@ -92,6 +92,14 @@ describe('the client with a running exchange', { timeout: 60_000 }, () => {
     assert.deepEqual(await live, (await stored({ after, limit: 3 })).trades);
   });
 
+  it('selects instruments by a pattern', async () => {
+    for (const channel of ['states', 'signals', 'trades'] as const) {
+      const items = await first(3, anyone.subscribe(channel, ['*1', 'A*']));
+      items.forEach(({ symbol }) => assert.match(symbol, /1$|^A/));
+    }
+    await assert.rejects(first(1, anyone.subscribe('news', [''])), { status: 400, field: 'symbol' });
+  });
+
   it('signs requests with a key', async () => {
     const key = await trader.call<{ key: string; secret: string }>('POST', '/v1/key', {
       label: 'test',

@@ -8,7 +8,8 @@ info:
     numbers, and responses have text. Instruments are identified by their symbols. Ids are text. Times are microseconds since 1970 UTC. Every
     change at the exchange has a number, its sequence. A field without a value is missing in a response. To log in, call POST /v1/session and send
     the access token in the header Authorization: Bearer. Programs can sign their requests with an API key. Errors are problem details (RFC 9457)
-    with a stable code. Live data comes by WebSocket: /v1/marketdata/stream for the market and /v1/stream for your account.
+    with a stable code. Live data comes by WebSocket: /v1/marketdata/stream for the market,
+    /v1/analysis/stream for states, signals and news, and /v1/stream for your account.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -2038,6 +2039,10 @@ x-messages:
     subscribe: {$ref: '#/components/schemas/MarketSubscriptionMessage'}
     unsubscribe: {$ref: '#/components/schemas/MarketSubscriptionMessage'}
     ping: {$ref: '#/components/schemas/PlainMessage'}
+  web:
+    subscribe: {$ref: '#/components/schemas/AnalysisSubscriptionMessage'}
+    unsubscribe: {$ref: '#/components/schemas/AnalysisSubscriptionMessage'}
+    ping: {$ref: '#/components/schemas/PlainMessage'}
 components:
   securitySchemes:
     session: {type: http, scheme: bearer, bearerFormat: JWT, description: Access token of POST /v1/session}
@@ -2783,7 +2788,7 @@ components:
         id: {$ref: '#/components/schemas/MessageId'}
         token: {type: string, minLength: 1, maxLength: 1024, description: Access token or entitlement key}
     MarketSubscriptionMessage:
-      description: Starts or ends live data of an instrument for a WebSocket client
+      description: Starts or ends live data of instruments for a WebSocket client
       type: object
       additionalProperties: false
       required: [type, channel, symbol]
@@ -2791,9 +2796,23 @@ components:
         type: {type: string, enum: [subscribe, unsubscribe]}
         id: {$ref: '#/components/schemas/MessageId'}
         channel: {type: string, enum: [book, trades, candles]}
-        symbol: {$ref: '#/components/schemas/Symbol'}
+        symbol: {$ref: '#/components/schemas/SymbolPattern'}
         depth: {type: integer, minimum: 1, maximum: 50, default: 5, description: Price levels on each side of a book}
         resolution: {type: integer, enum: [1, 60, 300, 3600, 86400, 604800, 2592000], default: 60, description: Length of a candle in seconds}
+    AnalysisSubscriptionMessage:
+      description: Starts or ends live states, signals or news of instruments for a WebSocket client
+      type: object
+      additionalProperties: false
+      required: [type, channel, symbol]
+      properties:
+        type: {type: string, enum: [subscribe, unsubscribe]}
+        id: {$ref: '#/components/schemas/MessageId'}
+        channel: {type: string, enum: [states, signals, news]}
+        symbol: {$ref: '#/components/schemas/SymbolPattern'}
+    SymbolPattern:
+      description: a symbol or a pattern of 1 to 64 characters, in which * stands for any characters and ? for one
+      type: string
+      pattern: '^[ -~]{1,64}$'
     MessageId:
       description: a text of up to 64 characters that you choose, which the answer repeats
       type: string

@@ -82,6 +82,7 @@ final class Packages {
             "web.proxy",
             "web.rest",
             "web.site",
+            "web.stream",
             "gateway",
             "gateway.service",
             "gateway.inprocess",

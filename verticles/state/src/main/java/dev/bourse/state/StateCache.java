@@ -6,17 +6,14 @@ import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.BatchHeader;
 import dev.bourse.shared.message.StateBatch;
 import dev.bourse.shared.message.StateColumns;
+import dev.bourse.shared.message.StateJson;
 import dev.bourse.state.partition.StatePartition;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/**
- * Writes a partition's states for the cache, with the columns of {@code states.csv}. Prices are decimal numbers, and
- * times are microseconds. Unknown values are omitted. Used on the partition's context.
- */
+/** Writes a partition's states for the cache. Used on the partition's context. */
 final class StateCache implements CacheSource {
     private final StatePartition partition;
     private final BooleanSupplier upToDate;
@@ -63,25 +60,10 @@ final class StateCache implements CacheSource {
 
     private void put(Instrument instrument, long[] record, CacheUpdate update) {
         List<String> fields = new ArrayList<>(2 + 2 * record.length);
-        fields.add("symbol");
-        fields.add(instrument.symbol());
-        StringBuilder document = new StringBuilder(1_024)
-                .append("{\"symbol\":\"")
-                .append(instrument.symbol())
-                .append('"');
-        for (StateColumns.Column column : columns) {
-            BigDecimal number = column.value(instrument, record);
-            if (number == null) {
-                continue;
-            }
-            String value =
-                    (column.unit() == StateColumns.Unit.TIME ? number.movePointRight(3) : number).toPlainString();
-            fields.add(column.name());
+        String document = StateJson.of(instrument, columns, record, (name, value) -> {
+            fields.add(name);
             fields.add(value);
-            boolean decimal = column.unit().isDecimal();
-            document.append(",\"").append(column.name()).append(decimal ? "\":\"" : "\":");
-            document.append(value).append(decimal ? "\"" : "");
-        }
-        update.put(instrument.symbol(), fields, document.append('}').toString());
+        });
+        update.put(instrument.symbol(), fields, document);
     }
 }

@@ -21,6 +21,7 @@ import dev.bourse.web.proxy.Upstreams;
 import dev.bourse.web.rest.RestApi;
 import dev.bourse.web.site.SecurityHandler;
 import dev.bourse.web.site.StaticFileHandler;
+import dev.bourse.web.stream.AnalysisStream;
 import dev.bourse.web.view.BrowserClients;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -63,6 +64,7 @@ public final class WebServer extends VerticleBase {
     private final Charts charts;
     private final NewsService news;
     private final BrowserClients clients;
+    private final AnalysisStream stream;
     private volatile int port;
 
     /**
@@ -91,6 +93,16 @@ public final class WebServer extends VerticleBase {
                 options.clientTimeout().toMillis(),
                 STALE_MILLIS);
         this.clients = new BrowserClients(market, signals, sortedRowsCache, charts, timing);
+        this.stream = new AnalysisStream(
+                market,
+                signals,
+                new AnalysisStream.Limits(
+                        options.sockets().sockets(),
+                        options.sockets().messages(),
+                        options.clientTimeout(),
+                        options.intervals().frame()),
+                node.clock(),
+                node.telemetry());
     }
 
     /** The port of the server, valid after deployment. */
@@ -112,10 +124,11 @@ public final class WebServer extends VerticleBase {
         vertx.setPeriodic(
                 Math.max(1, options.intervals().frame().toMillis() / CHECKS_PER_FRAME),
                 timer -> update(owners, history, bridge));
+        news.onItem(item -> stream.sendNews(item.symbols(), item.toJson()));
         return news.start(context)
                 .compose(
                         loaded -> vertx.executeBlocking(() -> StaticFileHandler.load(WebServer.class.getClassLoader())))
-                .compose(files -> rest.router(vertx).compose(api -> listen(router(files, api, bridge))));
+                .compose(files -> rest.router(vertx, stream).compose(api -> listen(router(files, api, bridge))));
     }
 
     private void measure() {
@@ -188,6 +201,7 @@ public final class WebServer extends VerticleBase {
         updates.drainTo(market, signals);
         long now = node.clock().millis();
         clients.tick(now, bridge);
+        stream.sendSignals();
         charts.due(now).forEach(request -> refresh(request, owners, history));
     }
 

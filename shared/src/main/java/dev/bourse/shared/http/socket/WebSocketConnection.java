@@ -1,12 +1,13 @@
 package dev.bourse.shared.http.socket;
 
+import dev.bourse.shared.flow.ClientConnection;
 import io.vertx.core.json.JsonObject;
 
 /**
  * The connection of a WebSocket client, and how much the client has not read yet. A client that reads too slowly is
  * disconnected. For one event loop.
  */
-public final class WebSocketConnection {
+public final class WebSocketConnection implements ClientConnection {
     /** Close code for a client that has not logged in in time. */
     public static final short NOT_LOGGED_IN = 4001;
     /** Close code for a client whose session, key or token has ended. */
@@ -44,12 +45,18 @@ public final class WebSocketConnection {
         return !closed && unread < maxUnread / 2;
     }
 
+    @Override
+    public boolean isFull() {
+        return !hasRoom();
+    }
+
     /** Sends a message, see {@link #send(String)}. */
     public void send(JsonObject message) {
         send(message.encode());
     }
 
     /** Sends a message. Disconnects a client that has too many unread messages. */
+    @Override
     public void send(String text) {
         if (closed) {
             return;

@@ -2,7 +2,6 @@ package dev.bourse.marketdata.socket;
 
 import dev.bourse.marketdata.rest.Entitlements;
 import dev.bourse.marketdata.rest.InstrumentLookup;
-import dev.bourse.marketdata.stream.ClientConnection;
 import dev.bourse.marketdata.stream.ClientSession;
 import dev.bourse.marketdata.stream.ClientSessions;
 import dev.bourse.marketdata.stream.Subscription;
@@ -15,6 +14,7 @@ import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
 import dev.bourse.shared.http.socket.SocketServer;
 import dev.bourse.shared.http.socket.WebSocketConnection;
+import dev.bourse.shared.instrument.SymbolPattern;
 import dev.bourse.shared.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -78,17 +78,7 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
      * @param authorization header of its request, null if it is absent
      */
     public Client open(WebSocketConnection connection, @Nullable String authorization) {
-        ClientSession session = sessions.open(new ClientConnection() {
-            @Override
-            public boolean isFull() {
-                return !connection.hasRoom();
-            }
-
-            @Override
-            public void send(String text) {
-                connection.send(text);
-            }
-        });
+        ClientSession session = sessions.open(connection);
         TokenBucket messages = new TokenBucket(maxMessages, maxMessages, clock.nanos());
         return new Client(connection, session, messages, () -> entitlements.of(authorization));
     }
@@ -107,8 +97,8 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
         JsonObject body = new JsonObject();
         switch (type) {
             case "login" -> body.put("depth", logIn(client, message.required("token")));
-            case "subscribe" -> subscribe(client, subscription(message));
-            case "unsubscribe" -> client.session.unsubscribe(subscription(message));
+            case "subscribe" -> subscribe(client, pattern(message), subscription(message));
+            case "unsubscribe" -> client.session.unsubscribe(pattern(message), subscription(message));
             default -> throw new IllegalStateException("the contract has a message without a handler: " + type);
         }
         return Future.succeededFuture(Reply.ok(body));
@@ -142,7 +132,7 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
         return grant.depth();
     }
 
-    private void subscribe(Client client, Subscription subscription) {
+    private void subscribe(Client client, SymbolPattern pattern, Subscription subscription) {
         if (subscription instanceof Subscription.Book book) {
             client.grant.get().check(book.depth());
         }
@@ -150,17 +140,24 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
             throw Problem.of(
                     ErrorCode.TOO_MANY_SUBSCRIPTIONS, "At most " + maxSubscriptions + " subscriptions are allowed");
         }
-        client.session.subscribe(subscription);
+        client.session.subscribe(pattern, subscription);
     }
 
-    private Subscription subscription(ApiRequest message) {
-        int instrument = lookup.position(message.required("symbol"));
+    /** A plain symbol must exist. A pattern may match nothing yet. */
+    private SymbolPattern pattern(ApiRequest message) {
+        SymbolPattern pattern = new SymbolPattern(message.required("symbol"));
+        if (pattern.isLiteral()) {
+            lookup.position(pattern.text());
+        }
+        return pattern;
+    }
+
+    private static Subscription subscription(ApiRequest message) {
         return switch (message.required("channel")) {
-            case "book" -> new Subscription.Book(instrument, message.number("depth", Entitlements.PUBLIC_DEPTH));
-            case "trades" -> new Subscription.Trades(instrument);
+            case "book" -> new Subscription.Book(message.number("depth", Entitlements.PUBLIC_DEPTH));
+            case "trades" -> new Subscription.Trades();
             default ->
                 new Subscription.Candles(
-                        instrument,
                         Period.ofSeconds(message.number("resolution", 60)).orElseThrow());
         };
     }

@@ -4,9 +4,14 @@ import dev.bourse.marketdata.candle.Candle;
 import dev.bourse.marketdata.market.InstrumentSnapshot;
 import dev.bourse.marketdata.publish.LatestSnapshots;
 import dev.bourse.marketdata.publish.TradeBatch;
+import dev.bourse.shared.flow.ClientConnection;
+import dev.bourse.shared.instrument.SymbolPattern;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +27,20 @@ public final class ClientSession {
         long conflated;
         long nextTrade = -1;
         long missed;
+        /** The patterns that select this subscription. */
+        final Set<SymbolPattern> patterns = HashSet.newHashSet(1);
     }
+
+    private record Topic(int instrument, Subscription data) {}
+
+    private record Request(SymbolPattern pattern, Subscription data) {}
 
     private final ClientConnection connection;
     private final MessageCache messageCache;
-    private final Map<Subscription, Progress> subscriptions = new LinkedHashMap<>();
+    private final SequencedMap<Topic, Progress> subscriptions = new LinkedHashMap<>();
+    /** For each request, the number of instruments that were compared with its pattern. */
+    private final Map<Request, Integer> requests = new LinkedHashMap<>();
+
     private long conflations;
 
     ClientSession(ClientConnection connection, MessageCache messageCache) {
@@ -34,28 +48,51 @@ public final class ClientSession {
         this.messageCache = messageCache;
     }
 
-    /** The number of subscriptions. */
+    /** The number of subscriptions. A pattern counts once. */
     public int subscriptions() {
-        return subscriptions.size();
+        return requests.size();
     }
 
     /** The depth of the deepest book subscription, 0 if there is none. */
     public int maxDepth() {
         int maxDepth = 0;
-        for (Subscription each : subscriptions.keySet()) {
-            maxDepth = each instanceof Subscription.Book book ? Math.max(maxDepth, book.depth()) : maxDepth;
+        for (Request each : requests.keySet()) {
+            maxDepth = each.data() instanceof Subscription.Book book ? Math.max(maxDepth, book.depth()) : maxDepth;
         }
         return maxDepth;
     }
 
-    /** Adds a subscription. Has no effect if it exists. */
-    public void subscribe(Subscription subscription) {
-        subscriptions.putIfAbsent(subscription, new Progress());
+    /** Subscribes to this data of all instruments that match, now or later. Has no effect if it is repeated. */
+    public void subscribe(SymbolPattern pattern, Subscription data) {
+        requests.putIfAbsent(new Request(pattern, data), 0);
     }
 
-    /** Removes a subscription. Has no effect if there is none. */
-    public void unsubscribe(Subscription subscription) {
-        subscriptions.remove(subscription);
+    /** Takes back a call of {@link #subscribe}. Instruments that another pattern selects continue. */
+    public void unsubscribe(SymbolPattern pattern, Subscription data) {
+        if (requests.remove(new Request(pattern, data)) != null) {
+            subscriptions.forEach((topic, progress) -> {
+                if (topic.data().equals(data)) {
+                    progress.patterns.remove(pattern);
+                }
+            });
+            subscriptions.values().removeIf(progress -> progress.patterns.isEmpty());
+        }
+    }
+
+    /** Compares new patterns with all instruments, and all patterns with new instruments. */
+    void select(LatestSnapshots latest) {
+        int instruments = latest.size();
+        requests.replaceAll((request, compared) -> {
+            for (int position = compared; position < instruments; position++) {
+                if (request.pattern().matches(latest.get(position).definition().symbol())) {
+                    subscriptions
+                            .computeIfAbsent(new Topic(position, request.data()), added -> new Progress())
+                            .patterns
+                            .add(request.pattern());
+                }
+            }
+            return instruments;
+        });
     }
 
     /** Returns the number of skipped updates of books and candles, and resets it. */
@@ -67,7 +104,7 @@ public final class ClientSession {
 
     /** Sends new trades. Called once for each batch. */
     void trades(LatestSnapshots latest, TradeBatch batch) {
-        Progress progress = subscriptions.get(new Subscription.Trades(batch.instrument()));
+        Progress progress = subscriptions.get(new Topic(batch.instrument(), new Subscription.Trades()));
         if (progress == null) {
             return;
         }
@@ -82,22 +119,25 @@ public final class ClientSession {
         connection.send(messageCache.trades(latest.get(batch.instrument()), batch));
     }
 
-    /** Sends the changes of books and candles. */
+    /** Sends the changes of books and candles. If the connection fills up, the next tick starts with the rest. */
     void tick(LatestSnapshots latest) {
-        for (Map.Entry<Subscription, Progress> each : subscriptions.entrySet()) {
-            if (each.getKey().instrument() >= latest.size()) {
-                continue;
-            }
+        int served = 0;
+        for (Map.Entry<Topic, Progress> each : subscriptions.entrySet()) {
+            served += connection.isFull() ? 0 : 1;
             InstrumentSnapshot snapshot = latest.get(each.getKey().instrument());
             Progress progress = each.getValue();
-            if (each.getKey() instanceof Subscription.Trades) {
+            if (each.getKey().data() instanceof Subscription.Trades) {
                 if (!connection.isFull()) {
                     sendMissed(latest, each.getKey().instrument(), progress);
                 }
             } else if (progress.snapshot == null
                     || progress.snapshot.book().number() != snapshot.book().number()) {
-                sendUpdate(each.getKey(), progress, snapshot);
+                sendUpdate(each.getKey().data(), progress, snapshot);
             }
+        }
+        for (int moved = 0; moved < served && served < subscriptions.size(); moved++) {
+            Map.Entry<Topic, Progress> first = subscriptions.firstEntry();
+            subscriptions.putLast(first.getKey(), first.getValue());
         }
     }
 

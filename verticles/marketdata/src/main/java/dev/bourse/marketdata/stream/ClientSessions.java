@@ -2,6 +2,7 @@ package dev.bourse.marketdata.stream;
 
 import dev.bourse.marketdata.publish.LatestSnapshots;
 import dev.bourse.marketdata.publish.TradeBatch;
+import dev.bourse.shared.flow.ClientConnection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class ClientSessions {
         List<ClientSession> served = new ArrayList<>(sessions);
         Collections.shuffle(served, order);
         for (ClientSession session : served) {
+            session.select(latest);
             for (TradeBatch batch : trades) {
                 session.trades(latest, batch);
             }

@@ -12,6 +12,8 @@ import dev.bourse.marketdata.market.RandomMarket;
 import dev.bourse.marketdata.publish.LatestSnapshots;
 import dev.bourse.marketdata.publish.TradeBatch;
 import dev.bourse.shared.calendar.Period;
+import dev.bourse.shared.flow.ClientConnection;
+import dev.bourse.shared.instrument.SymbolPattern;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -34,10 +36,11 @@ class ClientSessionsTest {
         long number;
         long conflated;
         boolean full;
+        int capacity = Integer.MAX_VALUE;
 
         @Override
         public boolean isFull() {
-            return full;
+            return full || messages.size() >= capacity;
         }
 
         @Override
@@ -81,6 +84,10 @@ class ClientSessionsTest {
             go(100);
         }
 
+        SymbolPattern symbol(int position) {
+            return new SymbolPattern(latest.get(position).definition().symbol());
+        }
+
         void go(int commands) {
             randomMarket.next(commands, market::onOutput);
             trades.clear();
@@ -105,7 +112,7 @@ class ClientSessionsTest {
         SplittableRandom random = new SplittableRandom(seed);
         ClientSessions sessions = new ClientSessions(seed);
         Client client = new Client();
-        sessions.open(client).subscribe(new Subscription.Book(1, 5));
+        sessions.open(client).subscribe(exchange.symbol(1), new Subscription.Book(5));
         for (int i = 0; i < 300; i++) {
             exchange.go(1 + random.nextInt(10));
             client.full = random.nextInt(4) == 0;
@@ -122,14 +129,41 @@ class ClientSessionsTest {
     }
 
     @Example
+    @Label("D1: patterns select later instruments once each, and a slow client gets all of them in turn")
+    void patterns() {
+        ClientSessions sessions = new ClientSessions(1);
+        Client client = new Client();
+        ClientSession session = sessions.open(client);
+        List.of("*", "?*", "NONE*")
+                .forEach(text -> session.subscribe(new SymbolPattern(text), new Subscription.Book(5)));
+        sessions.tick(new LatestSnapshots(10, 50, batch -> true), List.of());
+
+        Exchange exchange = new Exchange(1);
+        for (int position = 0; position < exchange.latest.size(); position++) {
+            client.capacity = position + 1;
+            sessions.tick(exchange.latest, List.of());
+            session.unsubscribe(new SymbolPattern("*"), new Subscription.Book(5));
+            exchange.go(50);
+        }
+        client.capacity = Integer.MAX_VALUE;
+        session.unsubscribe(new SymbolPattern("?*"), new Subscription.Book(5));
+        sessions.tick(exchange.latest, List.of());
+
+        assertThat(client.messages)
+                .extracting(message -> message.getString("symbol"))
+                .hasSize(exchange.latest.size())
+                .doesNotHaveDuplicates();
+    }
+
+    @Example
     @Label("D3: a slow client gets the number of missed trades before the next trades")
     void trades() {
         Exchange exchange = new Exchange(3);
         ClientSessions sessions = new ClientSessions(1);
         Client slow = new Client();
         Client quick = new Client();
-        sessions.open(slow).subscribe(new Subscription.Trades(0));
-        sessions.open(quick).subscribe(new Subscription.Trades(0));
+        sessions.open(slow).subscribe(exchange.symbol(0), new Subscription.Trades());
+        sessions.open(quick).subscribe(exchange.symbol(0), new Subscription.Trades());
         slow.full = true;
         for (int i = 0; i < 50; i++) {
             exchange.go(10);
@@ -175,7 +209,7 @@ class ClientSessionsTest {
                             served.add(me);
                         }
                     })
-                    .subscribe(new Subscription.Book(0, 5));
+                    .subscribe(exchange.symbol(0), new Subscription.Book(5));
         }
         Set<Integer> first = new HashSet<>();
         for (int i = 0; i < 200; i++) {
@@ -196,7 +230,7 @@ class ClientSessionsTest {
         Exchange exchange = new Exchange(6);
         ClientSessions sessions = new ClientSessions(1);
         Client client = new Client();
-        sessions.open(client).subscribe(new Subscription.Candles(0, Period.SECOND));
+        sessions.open(client).subscribe(exchange.symbol(0), new Subscription.Candles(Period.SECOND));
         for (int i = 0; i < 200; i++) {
             exchange.go(5);
             sessions.tick(exchange.latest, exchange.trades);

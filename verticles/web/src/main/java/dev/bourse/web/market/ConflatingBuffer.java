@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes states and signals from the cluster's thread to the clients' thread. It conflates: it keeps the newest state
@@ -149,12 +151,14 @@ public final class ConflatingBuffer {
     /** Rows by slot, with a list of the slots that have one. */
     private static final class Page {
         private final long[] rows;
+        private final @Nullable NewestState[] states;
         private final boolean[] present;
         private final int[] slots;
         private int count;
 
         Page(int size) {
             rows = new long[size * RowColumn.STRIDE];
+            states = new NewestState[size];
             present = new boolean[size];
             slots = new int[size];
         }
@@ -171,6 +175,12 @@ public final class ConflatingBuffer {
                 slots[count++] = slot;
             }
             RowColumn.copy(batch, index, ingestedNanos, rows, slot * RowColumn.STRIDE);
+            NewestState state = states[slot];
+            if (state == null) {
+                state = new NewestState(batch.layout());
+                states[slot] = state;
+            }
+            state.copy(batch, index);
             return replaced;
         }
 
@@ -178,6 +188,7 @@ public final class ConflatingBuffer {
             for (int i = 0; i < count; i++) {
                 int slot = slots[i];
                 market.row(slot, rows, slot * RowColumn.STRIDE);
+                states[slot] = market.exchange(slot, Objects.requireNonNull(states[slot]));
                 present[slot] = false;
             }
             count = 0;

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest state of every instrument in flat arrays, about 90 bytes each. Each change of a row gets the next
+ * The newest state of every instrument with its most used columns in flat arrays. Each change of a row gets the next
  * <em>version</em>. A reader that remembers its last version finds the rows that changed since then, so nothing is
  * stored for it. Used by one thread.
  */
@@ -18,6 +18,7 @@ public final class MarketView {
     private long[] rows = new long[0];
     private long[] versions = new long[0];
     private @Nullable String[] signalClasses = new String[0];
+    private @Nullable NewestState[] states = new NewestState[0];
     private long version;
     private long lastTickMillis = Long.MIN_VALUE / 2;
 
@@ -94,6 +95,20 @@ public final class MarketView {
         versions[slot] = ++version;
     }
 
+    /** All columns of an instrument's state, null if it has none. */
+    public @Nullable NewestState state(int slot) {
+        return states[slot];
+    }
+
+    /** Sets the state of the row that was just changed. Returns the object of the one before, for reuse. */
+    @Nullable
+    NewestState exchange(int slot, NewestState state) {
+        NewestState before = states[slot];
+        state.shownAs(versions[slot]);
+        states[slot] = state;
+        return before;
+    }
+
     void signalClass(int slot, String signalClass) {
         signalClasses[slot] = signalClass;
         versions[slot] = ++version;
@@ -105,6 +120,7 @@ public final class MarketView {
         long[] nextRows = new long[size * RowColumn.STRIDE];
         long[] nextVersions = new long[size];
         @Nullable String[] nextClasses = new String[size];
+        @Nullable NewestState[] nextStates = new NewestState[size];
         for (int slot = 0; slot < size; slot++) {
             int old = instruments.slot(next.instrument(slot).id());
             int offset = slot * RowColumn.STRIDE;
@@ -112,6 +128,7 @@ public final class MarketView {
                 System.arraycopy(rows, old * RowColumn.STRIDE, nextRows, offset, RowColumn.STRIDE);
                 nextVersions[slot] = versions[old];
                 nextClasses[slot] = signalClasses[old];
+                nextStates[slot] = states[old];
             } else {
                 Arrays.fill(nextRows, offset, offset + RowColumn.STRIDE, StateField.ABSENT);
             }
@@ -119,6 +136,7 @@ public final class MarketView {
         rows = nextRows;
         versions = nextVersions;
         signalClasses = nextClasses;
+        states = nextStates;
         instruments = next;
         instrumentsVersion++;
     }

@@ -25,6 +25,7 @@ import dev.bourse.web.market.SortedRowsCache;
 import dev.bourse.web.news.NewsService;
 import dev.bourse.web.observe.HistoryQueries;
 import dev.bourse.web.observe.OwnerQueries;
+import dev.bourse.web.stream.AnalysisStream;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
@@ -82,7 +83,7 @@ public final class RestApi {
     }
 
     /** Creates the router of all operations. Fails if the contract cannot be read. */
-    public Future<Router> router(Vertx vertx) {
+    public Future<Router> router(Vertx vertx, AnalysisStream stream) {
         return Contract.readAll(vertx).map(all -> {
             Contract contract = Contract.of(all, GROUP);
             Operations operations = new Operations(contract)
@@ -96,6 +97,7 @@ public final class RestApi {
             Router router = Router.router(vertx);
             router.get("/openapi.json").handler(context -> Responses.send(context, Reply.ok(all)));
             router.post(PREFIX + "/news").handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));
+            router.get(PREFIX + "/stream").handler(stream.start(vertx, contract));
             router.route().subRouter(ContractRouter.create(vertx, contract, operations));
             return router;
         });

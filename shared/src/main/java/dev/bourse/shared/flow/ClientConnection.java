@@ -1,4 +1,4 @@
-package dev.bourse.marketdata.stream;
+package dev.bourse.shared.flow;
 
 /** The connection to one client. */
 public interface ClientConnection {

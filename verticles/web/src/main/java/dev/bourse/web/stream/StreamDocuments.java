@@ -1,0 +1,34 @@
+package dev.bourse.web.stream;
+
+import dev.bourse.shared.http.SignalDocument;
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.Signal;
+import dev.bourse.shared.message.StateColumns;
+import dev.bourse.shared.message.StateJson;
+import dev.bourse.shared.message.StateLayout;
+import dev.bourse.web.market.NewestState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The states and signals as JSON. Each is written once in an update, however many clients get it. */
+final class StreamDocuments {
+    private final Map<StateLayout, List<StateColumns.Column>> columns = new HashMap<>();
+    private final Map<Integer, String> states = new HashMap<>();
+    private final Map<Long, String> signals = new HashMap<>();
+
+    String state(Instrument instrument, NewestState state) {
+        return states.computeIfAbsent(
+                instrument.id(),
+                absent -> StateJson.of(
+                        instrument,
+                        columns.computeIfAbsent(state.layout(), layout -> new StateColumns(layout).list()),
+                        state.record(),
+                        (name, value) -> {}));
+    }
+
+    String signal(long number, Signal signal) {
+        return signals.computeIfAbsent(
+                number, absent -> SignalDocument.of(signal).encode());
+    }
+}
