@@ -12,22 +12,24 @@ import java.util.List;
 final class AnalysisProcesses implements AutoCloseable {
     private final List<GroupJvm> groups = new ArrayList<>();
     private final String heap;
+    private final int port = FreePorts.tcp();
 
     private AnalysisProcesses(String heap) {
         this.heap = heap;
     }
 
     /**
-     * Starts the processes.
+     * Starts all processes but data.
      *
-     * @param rate ticks a second. The period of an instrument is in whole milliseconds, so the real rate can differ
      * @param heap heap of each process
      * @param classification further settings of classification
      */
-    static AnalysisProcesses start(long rate, int instruments, String heap, List<String> classification) {
+    static AnalysisProcesses start(String heap, List<String> classification) {
         AnalysisProcesses processes = new AnalysisProcesses(heap);
         try {
-            processes.startAll(rate, instruments, classification);
+            processes.start("web", WebApplication.class, List.of("--web.port=0"));
+            processes.start("classification", ClassificationApplication.class, classification);
+            processes.start("state", StateApplication.class, List.of());
             return processes;
         } catch (IllegalStateException notStarted) {
             processes.close();
@@ -35,27 +37,22 @@ final class AnalysisProcesses implements AutoCloseable {
         }
     }
 
-    private void startAll(long rate, int instruments, List<String> classification) {
-        int port = FreePorts.tcp();
-        List<String> member = List.of(
-                "--cluster.name=bench-" + port,
-                "--cluster.port=" + port,
-                "--cluster.members=127.0.0.1:" + port + ",127.0.0.1:" + (port + 1));
-        start("web", WebApplication.class, member, List.of("--web.port=0"));
-        start("classification", ClassificationApplication.class, member, classification);
-        start("state", StateApplication.class, member, List.of());
+    /** @param rate ticks a second. The period of an instrument is in whole milliseconds, so the real rate can differ */
+    void startTicks(long rate, int instruments) {
         start(
                 "data",
                 DataApplication.class,
-                member,
                 List.of(
                         "--data.instruments=" + instruments,
                         "--data.generator.period=" + Math.max(1, Math.round(1e3 * instruments / rate)) + "ms",
                         "--data.generator.history=0s"));
     }
 
-    private void start(String name, Class<?> application, List<String> member, List<String> own) {
-        List<String> settings = new ArrayList<>(member);
+    private void start(String name, Class<?> application, List<String> own) {
+        List<String> settings = new ArrayList<>(List.of(
+                "--cluster.name=bench-" + port,
+                "--cluster.port=" + port,
+                "--cluster.members=127.0.0.1:" + port + ",127.0.0.1:" + (port + 1)));
         settings.addAll(own);
         groups.add(GroupJvm.start(name, application, heap, settings));
     }

@@ -35,8 +35,8 @@ public final class ClusterBench {
         List<String> given = Arrays.asList(arguments);
         long rate = Long.parseLong(option(given, "--rate", "500000"));
         int instruments = Integer.parseInt(option(given, "--instruments", "5000"));
-        try (AnalysisProcesses processes =
-                AnalysisProcesses.start(rate, instruments, option(given, "--heap", "1g"), List.of())) {
+        try (AnalysisProcesses processes = AnalysisProcesses.start(option(given, "--heap", "1g"), List.of())) {
+            processes.startTicks(rate, instruments);
             new ClusterBench(processes, rate, Integer.parseInt(option(given, "--seconds", "60"))).measure();
         }
     }

@@ -9,12 +9,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import org.agrona.IoUtil;
 
 /**
- * Replaces an engine with a payload of 300 MB while ticks flow, and compares the number of ticks with that of the
- * evaluated states.
+ * Replaces an engine with a payload of 300 MB while ticks flow. The first version runs before the first tick, so both
+ * versions together must evaluate as many states as there are ticks. Otherwise, the benchmark fails.
  *
  * <p>Arguments: {@code --rate N} ticks a second (50000), {@code --megabytes N} of the payload (300).
  */
@@ -23,10 +26,11 @@ public final class EngineBench {
     private static final int PARTITIONS = 64;
     private static final long MEGABYTE = 1 << 20;
     private static final int SAMPLE_MILLIS = 1_000;
+    private static final int SETTLE_SAMPLES = 10;
+    private static final int MAX_SAMPLES = 300;
 
     private final AnalysisProcesses processes;
     private final EmbeddedRedis redis;
-    private double slowest = Double.MAX_VALUE;
 
     private EngineBench(AnalysisProcesses processes, EmbeddedRedis redis) {
         this.processes = processes;
@@ -42,13 +46,13 @@ public final class EngineBench {
         try (EmbeddedRedis redis = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp())
                         .start();
                 AnalysisProcesses processes = AnalysisProcesses.start(
-                        rate,
-                        INSTRUMENTS,
                         "1g",
                         List.of(
                                 "--classification.payload-folder=" + folder.resolve("payloads"),
                                 "--redis.url=" + redis.url()))) {
-            new EngineBench(processes, redis).measure(folder, megabytes);
+            new EngineBench(processes, redis).measure(folder, rate, megabytes);
+        } finally {
+            IoUtil.delete(folder.toFile(), true);
         }
     }
 
@@ -57,32 +61,46 @@ public final class EngineBench {
         return at < 0 ? fallback : Long.parseLong(given.get(at + 1));
     }
 
-    private void measure(Path folder, long megabytes) throws IOException {
-        while (processes.classified() == 0) {
-            Pause.millis(SAMPLE_MILLIS);
-        }
-        double before = processes.applied();
-        long began = System.nanoTime();
+    private void measure(Path folder, long rate, long megabytes) throws IOException {
+        Path second = payload(folder, 2, megabytes);
         replace(payload(folder, 1, megabytes), 1);
-        replace(payload(folder, 2, megabytes), 2);
-        double seconds = (System.nanoTime() - began) / 1e9;
-        double rate = (processes.applied() - before) / seconds;
-        processes.group("data").close();
-        double classified = -1;
-        while (classified != processes.classified() || processes.group("state").metric("bourse_state_lag") > 0) {
-            classified = processes.classified();
-            Pause.millis(SAMPLE_MILLIS);
+        processes.startTicks(rate, INSTRUMENTS);
+        Pause.millis(2 * SETTLE_SAMPLES * SAMPLE_MILLIS);
+        DoubleSummaryStatistics rates = replace(second, 2);
+        Pause.millis(SETTLE_SAMPLES * SAMPLE_MILLIS);
+
+        GroupJvm data = processes.group("data");
+        double dropped = data.metric("bourse_data_shed_total") + data.metric("bourse_data_conflated_total");
+        data.close();
+        for (double before = -1; before != processes.classified(); Pause.millis(3 * SAMPLE_MILLIS)) {
+            before = processes.classified();
         }
+        GroupJvm state = processes.group("state");
+        double ticks = processes.applied()
+                + dropped
+                + state.metric("bourse_state_ticks_missing_total")
+                + state.metric("bourse_state_ticks_unknown_total");
+        double missed = ticks - ofVersion("states", 1) - ofVersion("states", 2);
         System.out.printf(
                 Locale.ROOT,
-                "%,.0f ticks/s on average, %,.0f in the slowest second; %,.0f ticks, %,.0f evaluated states, %.0f"
-                        + " missed, %.0f lost batches%n",
-                rate,
-                slowest,
-                processes.applied(),
-                classified,
-                processes.applied() - classified,
-                processes.lost());
+                "during the change: %,.0f states/s on average, %,.0f in the slowest second%n"
+                        + "%,.0f ticks: version 1 evaluated %,.0f and version 2 %,.0f, %.0f missed%n",
+                rates.getAverage(),
+                rates.getMin(),
+                ticks,
+                ofVersion("states", 1),
+                ofVersion("states", 2),
+                missed);
+        if (missed != 0) {
+            throw new IllegalStateException("the engine did not evaluate each tick once");
+        }
+    }
+
+    private double ofVersion(String metric, int version) {
+        return processes
+                .group("classification")
+                .metric("bourse_classification_registry_" + metric + "_total{engine=\"range\",version=\"" + version
+                        + "\"");
     }
 
     /** Parameters for symbols that nobody trades. The engine reads all of them. */
@@ -92,15 +110,16 @@ public final class EngineBench {
             out.write("version " + version + "\nlookback 20\n");
             long line = "symbol X00000000 lookback=20\n".length();
             for (long number = 0; number < megabytes * MEGABYTE / line; number++) {
-                out.write(String.format(Locale.ROOT, "symbol X%08x lookback=20%n", number));
+                out.write("symbol X" + HexFormat.of().toHexDigits((int) number) + " lookback=20\n");
             }
         }
         return file;
     }
 
-    /** Stores a version and waits until all partitions use it. */
-    private void replace(Path payload, int version) {
+    /** Stores a version and waits until all partitions use it. Returns the states a second in this time. */
+    private DoubleSummaryStatistics replace(Path payload, int version) {
         long began = System.nanoTime();
+        DoubleSummaryStatistics rates = new DoubleSummaryStatistics();
         try (ChildJvm command = ChildJvm.start(
                 "1g",
                 ClassificationApplication.class,
@@ -109,25 +128,27 @@ public final class EngineBench {
                 "range",
                 payload,
                 "--redis.url=" + redis.url())) {
-            command.await("range");
-        }
-        double stored = (System.nanoTime() - began) / 1e9;
-        String changes = "bourse_classification_registry_changes_total{engine=\"range\",version=\"" + version + "\"";
-        long lastAt = System.nanoTime();
-        double last = processes.applied();
-        while (processes.group("classification").metric(changes) < PARTITIONS) {
-            Pause.millis(SAMPLE_MILLIS);
-            double now = processes.applied();
-            long nowAt = System.nanoTime();
-            slowest = Math.min(slowest, (now - last) * 1e9 / (nowAt - lastAt));
-            last = now;
-            lastAt = nowAt;
+            command.discardOutput();
+            long lastAt = System.nanoTime();
+            double last = processes.classified();
+            while (ofVersion("changes", version) < PARTITIONS) {
+                if (rates.getCount() == MAX_SAMPLES) {
+                    throw new IllegalStateException(
+                            "version " + version + " is not in use after " + MAX_SAMPLES + " s");
+                }
+                Pause.millis(SAMPLE_MILLIS);
+                double now = processes.classified();
+                long nowAt = System.nanoTime();
+                rates.accept((now - last) * 1e9 / (nowAt - lastAt));
+                last = now;
+                lastAt = nowAt;
+            }
         }
         System.out.printf(
                 Locale.ROOT,
-                "version %d: stored after %.1f s, used by all partitions after %.1f s%n",
+                "version %d: stored, loaded and used by all partitions after %.1f s%n",
                 version,
-                stored,
                 (System.nanoTime() - began) / 1e9);
+        return rates;
     }
 }

@@ -4,6 +4,8 @@ import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.shared.telemetry.Counter;
 import dev.bourse.shared.telemetry.Hop;
 import dev.bourse.shared.telemetry.Telemetry;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,6 +14,7 @@ final class ClassificationMetrics {
     private static final Logger LOG = LoggerFactory.getLogger(ClassificationMetrics.class);
 
     private final Telemetry telemetry;
+    private final Map<EngineVersion, Counter> evaluated = new ConcurrentHashMap<>();
     private final Counter states;
     private final Counter signals;
     private final Counter unknown;
@@ -74,6 +77,19 @@ final class ClassificationMetrics {
                         "version",
                         version.name())
                 .increment();
+    }
+
+    /** Counts the states for which a version has answered. */
+    Counter evaluated(EngineVersion version) {
+        return evaluated.computeIfAbsent(
+                version,
+                first -> telemetry.counter(
+                        "classification.registry.states",
+                        "States that a version of an engine has evaluated, without those in the shadow",
+                        "engine",
+                        version.engine(),
+                        "version",
+                        version.name()));
     }
 
     /** A new version of an engine has evaluated the same states as the current one. */

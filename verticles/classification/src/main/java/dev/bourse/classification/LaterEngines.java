@@ -103,8 +103,7 @@ final class LaterEngines {
                 engines.hasHeavy()
                         ? engines.workers().executeBlocking(() -> heavy.classify(states))
                         : Future.succeededFuture(List.of()));
-        versions.forEach(version -> futures.add(
-                calls.evaluate(version, () -> request(version, states), isBroken -> repeats(version, isBroken))));
+        versions.forEach(version -> futures.add(evaluate(version, states)));
         for (int i = 0; i < versions.size(); i++) {
             compare(versions.get(i), states, futures.get(i + 1));
         }
@@ -118,6 +117,15 @@ final class LaterEngines {
                             action.accept(signals);
                         }),
                         result::failed);
+    }
+
+    private Future<List<Signal>> evaluate(EngineVersion version, StateBatch states) {
+        return calls.evaluate(version, () -> request(version, states), isBroken -> repeats(version, isBroken))
+                .map(answer -> {
+                    answer.ifPresent(
+                            signals -> engines.metrics().evaluated(version).add(states.size()));
+                    return answer.orElse(List.of());
+                });
     }
 
     private EvaluationRequest request(EngineVersion version, StateBatch states) {

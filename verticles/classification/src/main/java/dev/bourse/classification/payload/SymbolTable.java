@@ -104,7 +104,8 @@ public final class SymbolTable {
     private static int hash(byte[] bytes, int from, int length) {
         int hash = 0;
         for (int i = from; i < from + length; i++) {
-            hash = 31 * hash + bytes[i];
+            // With a small factor, numbered symbols would have the same hashes.
+            hash = 0x01000193 * hash + bytes[i];
         }
         hash *= 0x9e3779b9;
         return hash ^ (hash >>> 16);

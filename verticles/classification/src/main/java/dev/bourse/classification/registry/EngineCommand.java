@@ -97,7 +97,9 @@ public final class EngineCommand {
                     + Optional.ofNullable(failed.getCause()).orElse(failed).getMessage());
             return 1;
         } finally {
-            join(redis.close().eventually(vertx::close));
+            // In two steps, because a future of a closed event loop never completes.
+            join(redis.close().otherwiseEmpty());
+            join(vertx.close());
         }
     }
 

@@ -13,6 +13,7 @@ import io.vertx.core.eventbus.ReplyException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntConsumer;
@@ -61,7 +62,8 @@ public final class EngineCalls {
      * @param request creates the request of each attempt
      * @param rule asked after each failure. A call that is not repeated has no results
      */
-    public Future<List<Signal>> evaluate(EngineVersion version, Supplier<EvaluationRequest> request, RepeatRule rule) {
+    public Future<Optional<List<Signal>>> evaluate(
+            EngineVersion version, Supplier<EvaluationRequest> request, RepeatRule rule) {
         Call call = new Call(version, request, rule);
         open.add(call);
         call.send();
@@ -95,7 +97,7 @@ public final class EngineCalls {
         private final EngineVersion version;
         private final Supplier<EvaluationRequest> request;
         private final RepeatRule rule;
-        private final Promise<List<Signal>> result = Promise.promise();
+        private final Promise<Optional<List<Signal>>> result = Promise.promise();
         private final Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE, ThreadLocalRandom.current());
         private long newest;
         private boolean reported;
@@ -111,7 +113,7 @@ public final class EngineCalls {
                 return;
             }
             long number = ++newest;
-            tryOnce(version, request.get()).onComplete(this::answered, failure -> {
+            tryOnce(version, request.get()).onComplete(signals -> answered(Optional.of(signals)), failure -> {
                 if (number == newest) {
                     failed(failure, number);
                 }
@@ -128,7 +130,7 @@ public final class EngineCalls {
                         failure.getMessage());
             }
             if (!rule.repeats(isBroken)) {
-                answered(List.of());
+                answered(Optional.empty());
                 return;
             }
             vertx.setTimer(pauses.nextMillis(), due -> {
@@ -138,7 +140,7 @@ public final class EngineCalls {
             });
         }
 
-        private void answered(List<Signal> signals) {
+        private void answered(Optional<List<Signal>> signals) {
             open.remove(this);
             result.tryComplete(signals);
         }

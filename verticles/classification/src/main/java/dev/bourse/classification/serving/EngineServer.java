@@ -26,11 +26,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the engines of the registry that belong to this process. An engine is loaded at its first request, beside other
- * versions of it. It is freed after ten minutes without requests. Safe for all threads.
+ * versions of it. It is freed after a minute without requests. Safe for all threads.
  */
 public final class EngineServer implements PartitionOwner {
     private static final Logger LOG = LoggerFactory.getLogger(EngineServer.class);
-    private static final long UNUSED_NANOS = TimeUnit.MINUTES.toNanos(10);
+    private static final long UNUSED_NANOS = TimeUnit.MINUTES.toNanos(1);
     /** A payload that was refused is read again after this time, because it may have been repaired. */
     private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
