@@ -1,4 +1,4 @@
-import { formatPercent, formatScaled, formatSigned, wayOf } from '../format/number.ts';
+import { formatPercent, formatBrief, formatSigned, wayOf } from '../format/number.ts';
 import { BarSeries } from '../frame/bars.ts';
 import type { BarTuple, ChartPart, IndicatorPart, Period, SignalPart, View } from '../frame/wire.ts';
 import { fetchBars } from '../rest.ts';
@@ -229,7 +229,7 @@ export class ChartPanel {
   /** Last price as text, or an empty text if it is unknown. */
   get lastText(): string {
     const last = this.bars.at(-1)?.[4];
-    return last === undefined ? '' : formatScaled(last, this.decimals.price);
+    return last === undefined ? '' : formatBrief(last, this.decimals.price);
   }
 
   /** Number of bars on the chart. */
@@ -270,7 +270,7 @@ export class ChartPanel {
       return;
     }
     const difference = last - this.sessionOpen;
-    const percent = this.sessionOpen === 0 ? '' : ` (${formatPercent(difference / this.sessionOpen)})`;
+    const percent = this.sessionOpen === 0 ? '' : ` (${formatPercent(difference / Math.abs(this.sessionOpen))})`;
     const arrow = difference > 0 ? '▲ ' : difference < 0 ? '▼ ' : '';
     const text = formatSigned(difference, this.decimals.price);
     setText(change, arrow + text + percent);

@@ -1,5 +1,5 @@
 import { Problem } from '../../../clients/typescript/src/bourse.ts';
-import { decimalsOf, formatDecimal, formatPercent, roundDecimal, wayOf } from '../format/number.ts';
+import { decimalsOf, formatDecimal, formatPercent, roundDecimal, wayOf, withoutPadding } from '../format/number.ts';
 import { formatMillis, formatMinute } from '../format/time.ts';
 import { directionOf, humanise, sign } from '../format/word.ts';
 import { fetchNews, fetchState, type Average, type InstrumentState, type RestTick } from '../rest.ts';
@@ -89,7 +89,7 @@ export class DetailsPanel {
   private showSession(state: InstrumentState | undefined): void {
     const session = state?.session;
     const put = (id: string, text: string | undefined): void => setText(byId(id), text ?? NOTHING);
-    const price = (text: string | undefined): string | undefined => (text === undefined ? text : formatDecimal(text));
+    const price = (text: string | undefined): string | undefined => (text === undefined ? text : exact(text));
     put('d-open', price(session?.open));
     put('d-high', price(session?.high));
     put('d-low', price(session?.low));
@@ -146,9 +146,9 @@ export class DetailsPanel {
       const way = older === undefined ? 0 : Math.sign(Number(tick.price) - Number(older.price));
       const price = cells[1] as HTMLElement;
       setText(cells[0] as HTMLElement, formatMillis(tick.time));
-      setText(price, `${way > 0 ? '▲ ' : way < 0 ? '▼ ' : ''}${formatDecimal(tick.price)}`);
+      setText(price, `${way > 0 ? '▲ ' : way < 0 ? '▼ ' : ''}${exact(tick.price)}`);
       price.className = `number ${way > 0 ? 'up' : way < 0 ? 'down' : ''}`;
-      setText(cells[2] as HTMLElement, formatDecimal(tick.quantity));
+      setText(cells[2] as HTMLElement, exact(tick.quantity));
     });
   }
 }
@@ -163,9 +163,14 @@ function fit(body: HTMLElement, count: number, makeRow: () => HTMLElement): void
   }
 }
 
+/** Formats all digits of a number. Live feeds have eight decimals, which are mostly zeros. */
+function exact(text: string): string {
+  return formatDecimal(decimalsOf(text) < 8 ? text : withoutPadding(text));
+}
+
 /** Formats an average with two decimals more than the price. */
 function fine(text: string, state: InstrumentState | undefined): string {
-  return formatDecimal(roundDecimal(text, decimalsOf(state?.session?.last ?? '0.00') + FINE_DECIMALS));
+  return exact(roundDecimal(text, decimalsOf(state?.session?.last ?? '0.00') + FINE_DECIMALS));
 }
 
 /** Distance of the last price from the average, divided by the average. */
@@ -178,7 +183,7 @@ function putSigned(element: HTMLElement, text: string | undefined): void {
   // Only the sign matters, so a double is exact enough.
   const value = text === undefined ? undefined : Number(text);
   const way = value === undefined || value === 0 ? 'flat' : value > 0 ? 'up' : 'down';
-  setText(element, text === undefined ? NOTHING : (way === 'up' ? '+' : '') + formatDecimal(text));
+  setText(element, text === undefined ? NOTHING : (way === 'up' ? '+' : '') + exact(text));
   element.className = `number ${way}`;
 }
 

@@ -52,14 +52,32 @@ export function formatAligned(value: number, decimals: number, most: number): st
   return text + (decimals === 0 ? PUNCTUATION_SPACE : '') + FIGURE_SPACE.repeat(most - decimals);
 }
 
+/** Prices with more decimals are shortened in narrow places. */
+export const BRIEF_DECIMALS = 4;
+
+/** As {@link formatScaled} for a narrow place. A long price is rounded to eight digits, or to three that are not 0. */
+export function formatBrief(value: number, decimals: number): string {
+  if (decimals <= BRIEF_DECIMALS || Number.isNaN(value)) {
+    return formatScaled(value, decimals);
+  }
+  const whole = value === 0 ? 1 : Math.floor(Math.log10(Math.abs(value))) + 1 - decimals;
+  const shown = Math.min(decimals, Math.max(0, 8 - Math.max(1, whole), 3 - whole));
+  return withoutPadding(formatScaled(Math.round(value / scale(decimals - shown)), shown));
+}
+
+/** Removes zeros at the end of a decimal text, down to two decimals. */
+export function withoutPadding(text: string): string {
+  return text.replace(/(\.\d{2,}?)0+$/, '$1');
+}
+
 /** As {@link formatScaled} for a number that is not scaled. An unknown one is a dash. */
 export function formatPlain(value: number | null | undefined, decimals: number): string {
   return typeof value === 'number' ? formatScaled(Math.round(value * scale(decimals)), decimals) : '–';
 }
 
-/** As {@link formatScaled}, with a sign unless the value is zero. */
+/** As {@link formatBrief}, with a sign unless the value is zero. */
 export function formatSigned(value: number, decimals: number): string {
-  return value > 0 ? `+${formatScaled(value, decimals)}` : formatScaled(value, decimals);
+  return value > 0 ? `+${formatBrief(value, decimals)}` : formatBrief(value, decimals);
 }
 
 /** Formats a fraction (0.0123) as a signed percentage (`+1.23%`). A value that rounds to zero has no sign. */

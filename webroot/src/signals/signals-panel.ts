@@ -1,4 +1,4 @@
-import { formatCompact, formatScaled } from '../format/number.ts';
+import { formatBrief, formatCompact, formatScaled } from '../format/number.ts';
 import { formatClock } from '../format/time.ts';
 import { directionOf, humanise, sign } from '../format/word.ts';
 import type { SignalLog } from '../frame/signals.ts';
@@ -150,7 +150,7 @@ class SignalRow implements RowView {
     this.name.set(`${sign(direction)} ${humanise(signal.class)}`);
     this.name.element.className = `what ${direction}`;
     this.engine.set(signal.engine);
-    this.price.set(signal.price === undefined ? '' : formatScaled(signal.price, signal.priceDecimals ?? 0));
+    this.price.set(signal.price === undefined ? '' : formatBrief(signal.price, signal.priceDecimals ?? 0));
     const strength = formatScaled(signal.strength, STRENGTH_DECIMALS);
     this.button.title = `${signal.engine} ${signal.version}, strength ${strength}, sequence ${signal.sequence}`;
   }

@@ -1,4 +1,4 @@
-import { formatAligned, formatCompact, formatPercent, wayOf } from '../format/number.ts';
+import { BRIEF_DECIMALS, formatAligned, formatBrief, formatCompact, formatPercent, wayOf } from '../format/number.ts';
 import { formatClock } from '../format/time.ts';
 import { directionOf, humanise, sign } from '../format/word.ts';
 import type { MarketWindow } from '../frame/market.ts';
@@ -113,8 +113,9 @@ export class MarketRow implements RowView {
     const last = columns.last[place] as number;
     const open = columns.open[place] as number;
     const decimals = columns.priceDecimals[place] as number;
-    const text = Number.isNaN(last) ? NOTHING : formatAligned(last, decimals, this.decimals);
-    this.last.set(text);
+    const text =
+      this.decimals > BRIEF_DECIMALS ? formatBrief(last, decimals) : formatAligned(last, decimals, this.decimals);
+    this.last.set(Number.isNaN(last) ? NOTHING : text);
     this.showChange(last, open);
     const volume = columns.volume[place] as number;
     this.volume.set(Number.isNaN(volume) ? NOTHING : formatCompact(volume, columns.sizeDecimals[place] as number));

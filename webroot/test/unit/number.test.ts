@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import {
   formatAligned,
+  formatBrief,
   formatCompact,
   formatDecimal,
   formatPercent,
@@ -49,6 +50,13 @@ describe('a scaled integer', () => {
       const expected = decimals === 0 ? whole : `${whole}.${fraction}`;
       assert.equal(formatScaled(safe, decimals).replaceAll(',', ''), expected);
     }
+  });
+
+  it('is shortened for narrow places', () => {
+    assert.deepEqual(
+      [formatBrief(12_001_612_345_678, 8), formatBrief(10_000_000_000, 8), formatBrief(259_156_993_297_133, 20)],
+      ['120,016.12', '100.00', '0.00000259'],
+    );
   });
 
   it('has up to 24 decimals, and only the digits that a double keeps', () => {
