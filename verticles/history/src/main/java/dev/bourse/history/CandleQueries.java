@@ -68,11 +68,21 @@ final class CandleQueries {
         long asked =
                 Math.min(MAX_MINUTES, (request.limit() + 1L) * request.period().nominalMillis() / MINUTE_MILLIS);
         List<Bar> minutes = newestMinutes(HistorySql.BARS, request, asked);
-        if (minutes.isEmpty() && !hasTraded(request.symbol())) {
+        boolean quotesOnly = minutes.isEmpty() && !hasTraded(request.symbol());
+        if (quotesOnly) {
             minutes = newestMinutes("(" + TickSql.barsOfMid(request.symbol()) + ")", request, asked);
         }
         if (!minutes.isEmpty()) {
-            adjustForSplits(request.symbol(), minutes);
+            String since = " WHERE symbol = " + HistorySql.quoted(request.symbol()) + " AND day >= make_timestamp("
+                    + minutes.getLast().start() + ")::DATE";
+            List<?> kinds =
+                    rows("SELECT DISTINCT kind FROM " + TickSql.RAW + since + " AND kind IN ('cancel', 'split')");
+            if (!quotesOnly && kinds.contains(List.of("cancel"))) {
+                minutes = newestMinutes("(" + TickSql.barsAfterCancels(since) + ")", request, asked);
+            }
+            if (kinds.contains(List.of("split"))) {
+                adjustForSplits(since, minutes);
+            }
         }
         BarJoin join = new BarJoin(calendar, request.period());
         minutes.reversed().forEach(join::add);
@@ -85,10 +95,8 @@ final class CandleQueries {
                 .isEmpty();
     }
 
-    private void adjustForSplits(String symbol, List<Bar> newestFirst) throws IOException {
-        String sql =
-                "SELECT epoch_us(time), new_shares, old_shares FROM splits WHERE symbol = " + HistorySql.quoted(symbol)
-                        + " AND day >= make_timestamp(" + newestFirst.getLast().start() + ")::DATE ORDER BY time";
+    private void adjustForSplits(String where, List<Bar> newestFirst) throws IOException {
+        String sql = "SELECT epoch_us(time), new_shares, old_shares FROM splits" + where + " ORDER BY time";
         for (List<@Nullable Object> row : rows(sql)) {
             newestFirst.replaceAll(new Split(whole(row.get(0)), whole(row.get(1)), whole(row.get(2)))::adjust);
         }

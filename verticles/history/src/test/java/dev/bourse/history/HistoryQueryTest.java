@@ -157,6 +157,7 @@ class HistoryQueryTest {
         String expected = "open,high,close,volume,trades\n1,1,-0.00000259156993297133,27,4\n";
 
         assertEquals(expected, query(bars));
+        assertEquals(expected, query(bars.replace("bars", "(" + TickSql.barsAfterCancels(" WHERE true") + ")")));
         files.convert(TODAY.plusDays(1));
         assertEquals(expected, query(bars));
         assertEquals("price\n0.9\n1\n5\n-0.00000259156993297133\n", query("SELECT price FROM ticks ORDER BY time"));

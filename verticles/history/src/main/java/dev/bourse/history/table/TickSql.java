@@ -83,6 +83,18 @@ public final class TickSql {
                         + HistorySql.quoted(symbol));
     }
 
+    /**
+     * The bars with all cancels. The view of bars lacks those that are only in text files yet.
+     *
+     * @param where a clause that selects the ticks of one symbol
+     */
+    public static String barsAfterCancels(String where) {
+        String minutes = "(SELECT date_trunc('minute', time) FROM " + RAW + where + " AND kind = 'cancel')";
+        return "WITH affected AS MATERIALIZED (FROM " + RAW + where + " AND date_trunc('minute', time) IN " + minutes
+                + ") FROM bars WHERE time NOT IN " + minutes + " UNION ALL BY NAME "
+                + HistorySql.barsOf(standing("FROM affected"));
+    }
+
     /** The condition that a tick has none of these flags. */
     static String without(int flags) {
         return "(coalesce(flags, 0) & " + flags + " = 0)";
