@@ -226,11 +226,9 @@ public final class Schema {
             String most = maxLength == Integer.MAX_VALUE ? " or more" : " to " + maxLength;
             return invalid(field, length + " characters long", minLength + most + " characters");
         }
-        return invalid(field, shown(field, text), allowed != null ? "one of " + allowed : form());
-    }
-
-    private String form() {
-        return description == null ? "a text that matches " + pattern : description;
+        String matching = description == null ? "a text that matches " + pattern : description;
+        String form = pattern == null ? "a text without U+0000" : matching;
+        return invalid(field, shown(field, text), allowed != null ? "one of " + allowed : form);
     }
 
     /** The error for a value that is not allowed. */
@@ -253,6 +251,7 @@ public final class Schema {
     private boolean text(String text) {
         int length = text.codePointCount(0, text.length());
         return length >= minLength
+                && text.indexOf('\0') < 0
                 && length <= maxLength
                 && (pattern == null || pattern.matcher(text).find());
     }

@@ -248,6 +248,7 @@ class ReportsIT {
         tax                                      | AUDITOR | 400 | missing-parameter
         trades?symbol=NONE                       | AUDITOR | 404 | unknown-instrument
         trades?symbol=A'%3BDROP%20TABLE%20x      | AUDITOR | 404 | unknown-instrument
+        trades?symbol=A%00                       | AUDITOR | 400 | invalid-parameter
         trades?before=1                          | AUDITOR | 400 | invalid-parameter
         trades?before=1.1)%20OR%20(1=1           | AUDITOR | 400 | invalid-parameter
         trades?limit=10001                       | AUDITOR | 400 | invalid-parameter
