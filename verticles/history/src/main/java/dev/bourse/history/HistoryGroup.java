@@ -3,6 +3,7 @@ package dev.bourse.history;
 import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.history.query.HistoryDatabase;
+import dev.bourse.history.query.QueryProcess;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.ParquetFiles;
 import dev.bourse.shared.calendar.TradingCalendar;
@@ -66,7 +67,9 @@ public final class HistoryGroup extends ServiceGroup {
         SignalQueries signals = new SignalQueries(node, database, options.query());
         onStop(() -> Future.join(recorders.stop(), maintenance.stop()));
         onStop(() -> Future.join(candles.close(), tradeCandles.close(), signals.close()));
-        HistoryServer server = new HistoryServer(vertx, options.query(), database, node.clock());
+        QueryProcess ofUsers = new QueryProcess(history);
+        closeOnStop(node, ofUsers);
+        HistoryServer server = new HistoryServer(vertx, options.query(), ofUsers, node.clock());
         return node.vertx()
                 .executeBlocking(() -> {
                     recorders.open(() -> sources.apply(settings));

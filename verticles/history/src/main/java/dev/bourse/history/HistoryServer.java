@@ -1,9 +1,8 @@
 package dev.bourse.history;
 
-import dev.bourse.history.query.HistoryDatabase;
-import dev.bourse.history.query.JsonRows;
 import dev.bourse.history.query.QueryException;
 import dev.bourse.history.query.QueryLimits;
+import dev.bourse.history.query.QueryProcess;
 import dev.bourse.shared.access.SessionReader;
 import dev.bourse.shared.http.ApiRequest;
 import dev.bourse.shared.http.BearerTokens;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serves {@code /v1/history} by the OpenAPI contract, to every user with an access token. All tables have public market
- * data, but queries are expensive. Runs on one event loop, and queries on workers.
+ * data, but queries are expensive. Runs on one event loop, and queries in a {@link QueryProcess}.
  */
 final class HistoryServer {
     /** The group whose calls of the contract are answered here. */
@@ -35,21 +34,23 @@ final class HistoryServer {
     /** More than the longest query needs. */
     private static final int MAX_BODY_BYTES = 128 * 1024;
 
-    private static final long MAX_RESULT_BYTES = 8 << 20;
+    /** Time without a query after which their process ends. */
+    private static final long IDLE_MILLIS = 60_000;
 
     /** Queries at a time, running or waiting. */
     private static final int MAX_QUERIES = 8;
 
     private final Vertx vertx;
     private final QueryLimits most;
-    private final HistoryDatabase database;
+    private final QueryProcess process;
     private final Clock clock;
     private int queries;
+    private long idleTimer = -1;
 
-    HistoryServer(Vertx vertx, QueryLimits most, HistoryDatabase database, Clock clock) {
+    HistoryServer(Vertx vertx, QueryLimits most, QueryProcess process, Clock clock) {
         this.vertx = vertx;
         this.most = most;
-        this.database = database;
+        this.process = process;
         this.clock = clock;
     }
 
@@ -75,16 +76,21 @@ final class HistoryServer {
         long rows = body.get("limit") instanceof Number limit ? Math.min(limit.longValue(), most.rows()) : most.rows();
         QueryLimits limits = new QueryLimits(most.time(), most.megabytes(), most.threads(), rows);
         queries++;
-        return vertx.executeBlocking(
-                        () -> {
-                            StringBuilder result = new StringBuilder();
-                            database.queryUpTo(MAX_RESULT_BYTES, sql, limits, new JsonRows(result));
-                            return Reply.ok(new JsonObject(result.toString()));
-                        },
-                        false)
+        return vertx.executeBlocking(() -> Reply.ok(new JsonObject(process.query(sql, limits))))
                 .recover(failure ->
                         Future.failedFuture(failure instanceof QueryException refused ? problem(refused) : failure))
-                .onComplete(answered -> queries--);
+                .onComplete(answered -> answered());
+    }
+
+    private void answered() {
+        queries--;
+        vertx.cancelTimer(idleTimer);
+        idleTimer = vertx.setTimer(
+                IDLE_MILLIS,
+                due -> vertx.executeBlocking(() -> {
+                    process.close();
+                    return true;
+                }));
     }
 
     private static Problem problem(QueryException refused) {

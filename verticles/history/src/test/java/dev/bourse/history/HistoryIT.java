@@ -19,6 +19,9 @@ import dev.bourse.shared.access.Role;
 import dev.bourse.shared.bar.BarSize;
 import dev.bourse.shared.bus.CandleRequest;
 import dev.bourse.shared.bus.Stage;
+import dev.bourse.shared.bus.TradeCandle;
+import dev.bourse.shared.bus.TradeCandleRequest;
+import dev.bourse.shared.calendar.Period;
 import dev.bourse.shared.cluster.Eventually;
 import dev.bourse.shared.cluster.ReplayLog;
 import dev.bourse.shared.cluster.TestNode;
@@ -157,8 +160,15 @@ class HistoryIT {
 
     private HistoryGroup start() {
         HistoryGroup group = new HistoryGroup(settings -> Recorded::new, Optional.of(SESSIONS));
-        Settings settings = Settings.of(
-                Map.of("history.port", "0", "history.folder", history().toString(), "history.flush", "1h"));
+        Settings settings = Settings.of(Map.of(
+                "history.port",
+                "0",
+                "history.folder",
+                history().toString(),
+                "history.flush",
+                "1h",
+                "history.query-timeout",
+                "5m"));
         group.check(settings);
         assertThat(settings.faults()).isEmpty();
         TestNode.await(group.deploy(node().node(), settings).mapEmpty());
@@ -231,6 +241,15 @@ class HistoryIT {
         Eventually.equal(
                 List.of("1", "2", "3", "4", "5", "6"), () -> query("SELECT sequence FROM ticks ORDER BY sequence"));
         assertThat(trades).hasSizeGreaterThan(100);
+        String symbol = query("SELECT min(symbol) FROM trades").getFirst();
+        JsonObject firstHour = new TradeCandleRequest(symbol, Period.HOUR, 0, 1, 1).json();
+        TradeCandle hour = TestNode.await(node().node()
+                .vertx()
+                .eventBus()
+                .<JsonArray>request(TradeCandleRequest.ADDRESS, firstHour)
+                .map(answer -> TradeCandle.of(answer.body().getJsonArray(0))));
+        assertThat(query("SELECT count(*), sum(quantity_lots) FROM trades WHERE symbol = '" + symbol + "'"))
+                .containsExactly(hour.trades() + "," + hour.volume());
         JsonObject request = CandleRequest.of(instrument, BarSize.parse("1h"), 1_766_500_000_000L, 10)
                 .json();
         JsonObject candles = TestNode.await(node().node()
@@ -328,6 +347,12 @@ class HistoryIT {
                 .isEqualTo("400 invalid-field");
         assertThat(code(post(group, "{\"sql\": \"SELECT repeat('x', 2000) FROM range(10000);\"}", token)))
                 .isEqualTo("422 query-too-expensive");
+        assertThat(post(
+                                group,
+                                "{\"sql\": \"SELECT length(repeat('xxxxxxxxxx', 90000000 + range)) FROM range(2)\"}",
+                                token)
+                        .body())
+                .contains("the query needs more than 256 MB");
         assertThat(code(post(group, "{}", token))).isEqualTo("400 missing-field");
         TestNode.await(group.stop().mapEmpty());
     }

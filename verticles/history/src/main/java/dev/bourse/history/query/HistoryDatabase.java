@@ -47,33 +47,6 @@ public final class HistoryDatabase implements AutoCloseable {
         });
     }
 
-    /**
-     * Like {@link #query}, for a caller that collects the result. DuckDB measures it first, because a few rows of long
-     * texts can be larger than the heap.
-     *
-     * @param bytes most bytes of the rows as text
-     */
-    public void queryUpTo(long bytes, String sql, QueryLimits limits, RowWriter out) throws IOException {
-        run(sql, limits, List.of(), statement -> {
-            statement.execute("CREATE TEMP TABLE result AS FROM query(" + HistorySql.quoted(sql) + ") LIMIT "
-                    + (limits.rows() + 1));
-            try (ResultSet size = statement.executeQuery(
-                    "SELECT sum(strlen(concat_ws(',', *COLUMNS(*)))) FROM (SELECT coalesce(COLUMNS(*)::VARCHAR,"
-                            + " 'null') FROM result)")) {
-                if (size.next() && size.getLong(1) > bytes) {
-                    throw new QueryException(
-                            Reason.TOO_EXPENSIVE,
-                            "the result has " + size.getLong(1) + " bytes, allowed are " + bytes
-                                    + "; select fewer rows or columns");
-                }
-            }
-            try (ResultSet rows = statement.executeQuery("FROM result")) {
-                write(rows, limits.rows(), out);
-            }
-            statement.execute("DROP TABLE result");
-        });
-    }
-
     /** Runs a query and passes its rows to a reader, until that returns false. The limit of rows does not apply. */
     public void scan(String sql, QueryLimits limits, Predicate<List<@Nullable Object>> reader) throws IOException {
         run(sql, limits, List.of(), statement -> {
@@ -146,14 +119,10 @@ public final class HistoryDatabase implements AutoCloseable {
     private static QueryException explain(SQLException failure, QueryLimits limits) {
         String message = String.valueOf(failure.getMessage()).strip();
         if (failure instanceof SQLTimeoutException || message.contains("INTERRUPT")) {
-            return new QueryException(
-                    Reason.TOO_EXPENSIVE,
-                    "the query took longer than " + limits.time().toSeconds() + " s; select fewer days or symbols");
+            return QueryException.tooSlow(limits);
         }
         if (message.startsWith("Out of Memory")) {
-            return new QueryException(
-                    Reason.TOO_EXPENSIVE,
-                    "the query needs more than " + limits.megabytes() + " MB; select fewer days or symbols");
+            return QueryException.tooLarge(limits);
         }
         return new QueryException(Reason.INVALID, message);
     }

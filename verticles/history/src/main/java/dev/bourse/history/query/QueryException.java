@@ -19,6 +19,18 @@ public final class QueryException extends RuntimeException {
         this.reason = reason;
     }
 
+    static QueryException tooSlow(QueryLimits limits) {
+        return new QueryException(
+                Reason.TOO_EXPENSIVE,
+                "the query took longer than " + limits.time().toSeconds() + " s; select fewer days or symbols");
+    }
+
+    static QueryException tooLarge(QueryLimits limits) {
+        return new QueryException(
+                Reason.TOO_EXPENSIVE,
+                "the query needs more than " + limits.megabytes() + " MB; select fewer days or symbols");
+    }
+
     /** Why the query failed. */
     public Reason reason() {
         return reason;

@@ -91,7 +91,7 @@ final class Sandbox implements AutoCloseable {
     /** Creates the views that a query may use. Each one takes some milliseconds, because DuckDB opens its files. */
     private void createViews(String sql) throws SQLException {
         List<String> words = List.of(sql.split("\\W+"));
-        boolean all = sql.contains("information_schema") || sql.contains("duckdb_");
+        boolean all = words.contains("show") || sql.contains("information_schema") || sql.contains("duckdb_");
         for (HistoryTable table : HistoryTable.values()) {
             Map<String, UnaryOperator<String>> ofTable =
                     table == HistoryTable.TICKS ? TickSql.VIEWS : Map.of(table.word(), UnaryOperator.identity());
