@@ -132,6 +132,8 @@ final class Packages {
         "dev.bourse.data.feed.RegistryInstruments",
         // The main thread of a command, while the previous rows are written.
         "dev.bourse.tables.TableWriter",
+        // The thread that reads files, which is the main thread of a command or one of the feed's own.
+        "dev.bourse.data.file.Prefetcher",
         // The main thread of a benchmark.
         "dev.bourse.bench.pipeline.PipelineRun",
         "dev.bourse.bench.cluster.Pause",

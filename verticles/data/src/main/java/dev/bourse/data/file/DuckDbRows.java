@@ -90,16 +90,15 @@ final class DuckDbRows implements RowSource {
     }
 
     /** Returns whether all rows were read. The driver hides a failure amid a result, so a null marks its true end. */
-    private boolean stream(Predicate<Row> rows, Faults faults) throws SQLException {
+    private boolean stream(Predicate<Row> rows, Faults faults) throws SQLException, IOException {
         long number = dialect == null ? 0 : dialect.skipped();
         try (PreparedStatement statement = database.prepareStatement(query + " UNION ALL SELECT NULL");
                 DuckDBChunkedResult result =
-                        statement.unwrap(DuckDBPreparedStatement.class).query()) {
+                        statement.unwrap(DuckDBPreparedStatement.class).query();
+                Prefetcher<List<@Nullable String>> chunks = new Prefetcher<>(() -> nextChunk(result))) {
             boolean ended = false;
-            while (result.nextChunk()) {
-                DuckDBReadableVector vector = result.chunk().vector(0);
-                for (int index = 0; index < vector.rowCount(); index++) {
-                    String cells = vector.getString(index);
+            for (List<@Nullable String> chunk = chunks.next(); !chunk.isEmpty(); chunk = chunks.next()) {
+                for (String cells : chunk) {
                     ended = cells == null;
                     if (cells != null && !pass(++number, cells, rows, faults)) {
                         return false;
@@ -111,6 +110,18 @@ final class DuckDbRows implements RowSource {
             }
         }
         throw new SQLException("the file is damaged or cut off after row " + number);
+    }
+
+    private static List<@Nullable String> nextChunk(DuckDBChunkedResult result) {
+        if (!result.nextChunk()) {
+            return List.of();
+        }
+        DuckDBReadableVector vector = result.chunk().vector(0);
+        List<@Nullable String> chunk = new ArrayList<>((int) vector.rowCount());
+        for (int index = 0; index < vector.rowCount(); index++) {
+            chunk.add(vector.getString(index));
+        }
+        return chunk;
     }
 
     private boolean pass(long number, String cells, Predicate<Row> rows, Faults faults) {

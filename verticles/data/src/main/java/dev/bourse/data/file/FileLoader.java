@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class FileLoader implements AutoCloseable {
     private static final int DATABASE_MEGABYTES = 512;
 
-    /** One thread of DuckDB reads ahead while the caller converts. */
-    private static final int DATABASE_THREADS = 2;
+    /** DuckDB works on the thread that reads ahead. A further one would only take time from the conversion. */
+    private static final int DATABASE_THREADS = 1;
 
     private final ReadHints hints;
     private final LocalInstruments symbols;
@@ -127,11 +127,14 @@ final class FileLoader implements AutoCloseable {
     private static void parse(SourceFile file, RecordFormat records, RecordCounters counters, TickSink ticks)
             throws IOException {
         byte[] buffer = new byte[2 * records.window()];
-        try (InputStream input = file.open()) {
+        try (InputStream input = file.open();
+                Prefetcher<byte[]> parts = new Prefetcher<>(() -> input.readNBytes(records.window()))) {
             int filled = 0;
             for (boolean end = false; !end; ) {
-                filled += input.readNBytes(buffer, filled, buffer.length - filled);
-                end = filled < buffer.length;
+                byte[] part = parts.next();
+                System.arraycopy(part, 0, buffer, filled, part.length);
+                filled += part.length;
+                end = part.length == 0;
                 int taken = records.take(buffer, 0, filled, end, ticks, counters);
                 filled -= taken;
                 System.arraycopy(buffer, taken, buffer, 0, filled);

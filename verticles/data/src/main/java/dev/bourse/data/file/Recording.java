@@ -189,8 +189,9 @@ public final class Recording implements AutoCloseable {
         }
 
         private RecordVerdict evaluate() {
-            RecordVerdict verdict = symbols.get(tick.symbol).convert(tick);
-            return verdict == RecordVerdict.ACCEPTED ? repeats.check(tick) : verdict;
+            RecordedSymbol symbol = symbols.get(tick.symbol);
+            RecordVerdict verdict = symbol.convert(tick);
+            return verdict == RecordVerdict.ACCEPTED && symbol.mayRepeat() ? repeats.check(tick) : verdict;
         }
     }
 }

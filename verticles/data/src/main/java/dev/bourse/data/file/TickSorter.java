@@ -35,6 +35,7 @@ final class TickSorter implements AutoCloseable {
     private final List<Run> runs = new ArrayList<>();
     private long[] ticks = new long[FIELDS * 1024];
     private int count;
+    private boolean inOrder;
 
     /** The places of the ticks in memory, in their order. */
     private int[] order = {};
@@ -62,13 +63,16 @@ final class TickSorter implements AutoCloseable {
                 | (long) tick.priceDecimals << 24
                 | (long) tick.sizeDecimals << 16
                 | tick.flags;
+        inOrder = at == 0 || (inOrder && compare(ticks, at - FIELDS, ticks, at) <= 0);
     }
 
     /** Sorts the last run, which stays in memory. */
     void finish() {
         order = new int[count];
         Arrays.setAll(order, index -> index * FIELDS);
-        sort(0, count, new int[count]);
+        if (!inOrder) {
+            sort(0, count, new int[count]);
+        }
     }
 
     /** Reads the ticks from a time on, and possibly some before it. */

@@ -36,7 +36,8 @@ public final class RecordedSymbol {
 
     private final Map<Long, Split> splits = new TreeMap<>();
     private boolean hasTrades;
-    private boolean hasIds;
+    private boolean mayRepeat;
+    private long lastId;
     private @Nullable Instrument instrument;
     private int priceDecimals;
     private int sizeDecimals;
@@ -49,7 +50,10 @@ public final class RecordedSymbol {
 
     /** Takes note of a tick. */
     public void add(FileTick tick) {
-        hasIds |= tick.id != FileTick.NO_ID;
+        if (tick.id != FileTick.NO_ID) {
+            mayRepeat |= tick.id <= lastId;
+            lastId = tick.id;
+        }
         hasTrades |= TickFlags.isTrade(tick.flags);
         if (isCancelById(tick)) {
             cancels.computeIfAbsent(tick.id, id -> new TreeMap<>()).put(tick.nanos, -1L);
@@ -84,12 +88,17 @@ public final class RecordedSymbol {
 
     /** Whether some of the ticks can still be dropped. */
     public boolean mayLoseTicks() {
-        return hasIds || instrument == null || !isExact();
+        return mayRepeat || hasCancels() || instrument == null || !isExact();
     }
 
     /** The splits in the order of their times. */
     public List<Split> splits() {
         return List.copyOf(splits.values());
+    }
+
+    /** False if the ids rise from row to row, or if there are none. */
+    public boolean mayRepeat() {
+        return mayRepeat;
     }
 
     /** Whether a row cancels a trade by its id. */

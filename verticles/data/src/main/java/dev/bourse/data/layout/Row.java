@@ -1,5 +1,8 @@
 package dev.bourse.data.layout;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -11,6 +14,9 @@ public final class Row {
 
     /** The name of the time that a recorder has put before a message. */
     public static final String RECEIVED = "received";
+
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long EACH_BYTE = 0x0101010101010101L;
 
     private final long number;
     private final List<String> names;
@@ -30,10 +36,7 @@ public final class Row {
         this.bounds = new int[2 * names.size()];
         int count = 0;
         for (int from = 0; from <= bytes.length; ) {
-            int to = from;
-            while (to < bytes.length && bytes[to] != SEPARATOR) {
-                to++;
-            }
+            int to = cellEnd(from);
             if (count < names.size()) {
                 trim(count++, from, to);
             } else if (to > from) {
@@ -47,6 +50,22 @@ public final class Row {
     /** The names 1, 2, 3 and so on. */
     public static List<String> numbered(int columns) {
         return IntStream.rangeClosed(1, columns).mapToObj(String::valueOf).toList();
+    }
+
+    /** Looks at eight bytes at a time. After the xor, a separator is the only byte from which subtracting 1 borrows. */
+    private int cellEnd(int from) {
+        int at = from;
+        for (; at + Long.BYTES <= bytes.length; at += Long.BYTES) {
+            long word = (long) WORDS.get(bytes, at) ^ (EACH_BYTE * SEPARATOR);
+            long found = (word - EACH_BYTE) & ~word & (EACH_BYTE << 7);
+            if (found != 0) {
+                return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+            }
+        }
+        while (at < bytes.length && bytes[at] != SEPARATOR) {
+            at++;
+        }
+        return at;
     }
 
     private void trim(int column, int from, int to) {

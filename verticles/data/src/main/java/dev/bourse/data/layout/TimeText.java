@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads the time of rows as nanoseconds since 1970. It remembers the last date and the last zone, so most rows need
- * only their time of day parsed. Used by one thread.
+ * Reads the time of rows as nanoseconds since 1970. It remembers the last date, zone and second, so most rows need only
+ * their time of day parsed. Used by one thread.
  */
 final class TimeText {
     private static final long SECOND = 1_000_000_000;
@@ -43,6 +43,9 @@ final class TimeText {
     private LocalDate date = LocalDate.EPOCH;
     private byte[] zoneBytes = {};
     private ZoneRules rules;
+    private LocalDate lastDay = LocalDate.EPOCH;
+    private long lastSecond = -1;
+    private long lastNanos;
     private String form = "";
     private byte[] bytes = {};
     private int at;
@@ -81,7 +84,8 @@ final class TimeText {
     private long parse(Row row) {
         select(row, Role.TIME);
         int digits = digitsAhead();
-        boolean number = digits > 0 && Digits.decimalsOf(bytes, at, end) >= 0;
+        boolean number = digits > 0
+                && (at + digits == end || (bytes[at + digits] != '-' && Digits.decimalsOf(bytes, at, end) >= 0));
         if (number && (unit.isPresent() || !(isCompactDate(digits) || (layout.has(Role.DATE) && digits <= 6)))) {
             return number(row, digits);
         }
@@ -95,7 +99,7 @@ final class TimeText {
             return Duration.between(Instant.EPOCH, hints.calendar().bounds(date).start())
                     .toNanos();
         }
-        while (at < end && " TD-,_".indexOf(bytes[at]) >= 0) {
+        while (at < end && !isDigit(at) && " TD-,_".indexOf(bytes[at]) >= 0) {
             at++;
         }
         return inZone(row, date, at == end ? 0 : timeOfDay());
@@ -186,9 +190,20 @@ final class TimeText {
         if (!Arrays.equals(zoneBytes, 0, zoneBytes.length, bytes, at, end)) {
             rules = (at == end ? zone : zoneOf(rest().strip())).getRules();
             zoneBytes = Arrays.copyOfRange(bytes, at, end);
+            lastSecond = -1;
         }
         form = at == end ? "local times in ZONE (--zone)" : "times with a zone";
-        LocalDateTime local = day.atTime(LocalTime.ofNanoOfDay(nanoOfDay));
+        long second = nanoOfDay / SECOND;
+        if (second != lastSecond || !day.equals(lastDay)) {
+            lastNanos = startOfSecond(row, day, second);
+            lastSecond = second;
+            lastDay = day;
+        }
+        return lastNanos + nanoOfDay % SECOND;
+    }
+
+    private long startOfSecond(Row row, LocalDate day, long second) {
+        LocalDateTime local = day.atTime(LocalTime.ofSecondOfDay(second));
         List<ZoneOffset> offsets = rules.getValidOffsets(local);
         if (offsets.size() != 1) {
             throw offsets.isEmpty()
@@ -199,7 +214,7 @@ final class TimeText {
                             "can be " + local.toInstant(offsets.getFirst()) + " or "
                                     + local.toInstant(offsets.getLast()) + ", since the clocks were put back");
         }
-        return Math.multiplyExact(local.toEpochSecond(offsets.getFirst()), SECOND) + nanoOfDay % SECOND;
+        return Math.multiplyExact(local.toEpochSecond(offsets.getFirst()), SECOND);
     }
 
     private static ZoneId zoneOf(String text) {

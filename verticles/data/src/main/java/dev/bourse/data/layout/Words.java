@@ -4,8 +4,11 @@ import dev.bourse.data.format.Digits;
 import dev.bourse.data.format.SaleConditions;
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.shared.message.TickFlags;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the columns of a row that have words and codes: kind, side, conditions, corrections and the id. */
 final class Words {
@@ -20,6 +23,19 @@ final class Words {
 
     private final Layout layout;
     private final Consumer<String> notes;
+
+    /** These columns have few different values, so most rows need no new text. */
+    private final @Nullable Word[] recent = new Word[256];
+
+    private static final class Word {
+        private final byte[] written;
+        private final String lowerCase;
+
+        Word(String text) {
+            written = text.getBytes(StandardCharsets.UTF_8);
+            lowerCase = text.toLowerCase(Locale.ROOT).intern();
+        }
+    }
 
     Words(Layout layout, Consumer<String> notes) {
         this.layout = layout;
@@ -155,7 +171,20 @@ final class Words {
     }
 
     private String word(Row row, Role role) {
-        return layout.has(role) ? row.text(layout.column(role)).toLowerCase(Locale.ROOT) : "";
+        int column = layout.column(role);
+        if (!row.has(column)) {
+            return "";
+        }
+        byte[] bytes = row.bytes();
+        int from = row.from(column);
+        int to = row.to(column);
+        int slot = (bytes[from] * 31 + bytes[to - 1] + to - from) & (recent.length - 1);
+        Word word = recent[slot];
+        if (word == null || !Arrays.equals(word.written, 0, word.written.length, bytes, from, to)) {
+            word = new Word(row.text(column));
+            recent[slot] = word;
+        }
+        return word.lowerCase;
     }
 
     private InvalidRow unknown(Row row, Role role, String allowed) {
