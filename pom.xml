@@ -31,6 +31,7 @@
     <module>verticles/gateway</module>
     <module>verticles/reporting</module>
     <module>verticles/history</module>
+    <module>backtest</module>
     <module>verticles/standalone</module>
     <module>chaos</module>
     <module>bench</module>
@@ -129,6 +130,7 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-servers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-database</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-tables</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-backtest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-onnx</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-data</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-state</artifactId><version>${project.version}</version></dependency>

@@ -72,6 +72,10 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
+      <artifactId>bourse-backtest</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
       <artifactId>bourse-shared</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

@@ -1,27 +1,19 @@
 package dev.bourse.standalone.analyse;
 
-import dev.bourse.classification.ClassificationOptions;
-import dev.bourse.classification.engine.Engine;
-import dev.bourse.classification.payload.EngineLoader;
 import dev.bourse.data.file.Recording;
 import dev.bourse.data.record.FeedReport;
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.TickSink;
-import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.partition.Partitions;
-import dev.bourse.state.StateOptions;
-import dev.bourse.state.derived.DerivedTopics;
-import dev.bourse.state.instrument.StateRules;
 import dev.bourse.tables.TableFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -40,8 +32,6 @@ import picocli.CommandLine.Spec;
                 + " and rejects.csv.")
 public final class AnalyseCommand implements Callable<Integer> {
 
-    private static final String NOT_APPLIED = "a cancel finds no trade, or a value leaves the range of 64 bits";
-
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -49,7 +39,7 @@ public final class AnalyseCommand implements Callable<Integer> {
     private final InputFiles input = new InputFiles();
 
     @Mixin
-    private final BarOptions bars = new BarOptions();
+    private final AnalysisOptions options = new AnalysisOptions();
 
     @Option(names = "--out", paramLabel = "DIR", description = "folder of the output files (result)")
     private Path directory = Path.of("result");
@@ -63,25 +53,18 @@ public final class AnalyseCommand implements Callable<Integer> {
     @Option(names = "--partitions", description = "number of partitions, which does not change the output (64)")
     private int partitions = 64;
 
-    @Option(names = "--engines", description = "engines with commas between them (range,crossover,reversion)")
-    private @Nullable String engines;
-
     @Option(
-            names = "--calendar",
-            description = "trading calendar: continuous, us-equities, us-futures or a file (continuous)")
-    private @Nullable String calendar;
+            names = "--engines",
+            split = ",",
+            paramLabel = "ENGINE",
+            description = "ids of engines, or .py and .onnx files (range,crossover,reversion)")
+    private List<String> engines = new ArrayList<>();
 
     @Option(
             names = "--warm-up",
             paramLabel = "ROWS",
             description = "ticks of a larger file to run first without output, so that the code is compiled (100000)")
     private int warmUpRows = 100_000;
-
-    @Option(
-            names = "--set",
-            paramLabel = "KEY=VALUE",
-            description = "any other setting of the state and classification groups, for example state.lookbacks=20,50")
-    private Map<String, String> settings = Map.of();
 
     /**
      * Runs the command. The exit code is 0, 1 for an invalid file or setting, 2 for an invalid command line, or 3 if
@@ -93,9 +76,9 @@ public final class AnalyseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try {
-            return run();
-        } catch (IOException | UncheckedIOException | IllegalArgumentException invalid) {
+        try (NamedEngines loaded = NamedEngines.load(engines, options)) {
+            return run(loaded);
+        } catch (IOException | UncheckedIOException | IllegalArgumentException | IllegalStateException invalid) {
             CommandLine line = commandLine();
             line.getErr().println("bourse: " + invalid.getMessage());
             line.getErr().flush();
@@ -103,28 +86,21 @@ public final class AnalyseCommand implements Callable<Integer> {
         }
     }
 
-    private int run() throws IOException {
-        Settings allSettings = Settings.of(asSettings());
-        StateRules rules = bars.applyTo(StateOptions.from(allSettings).rules());
-        ClassificationOptions classification = ClassificationOptions.from(allSettings);
-        if (!allSettings.faults().isEmpty()) {
-            throw new IllegalArgumentException(String.join("; ", allSettings.faults()));
-        }
-        List<Engine> loaded =
-                EngineLoader.fromClassPath().load(classification.engines(), classification.payloads()).stream()
-                        .map(EngineLoader.Loaded::engine)
-                        .toList();
+    private int run(NamedEngines loaded) throws IOException {
         input.checkOutput(directory);
         long began = System.nanoTime();
         try (InputReport report = new InputReport(directory, commandLine().getOut());
-                Recording recording = input.read(asSettings(), report)) {
+                Recording recording = input.read(options.settings(), report)) {
             double readSeconds = secondsSince(began);
-            double warmUpSeconds = warmUp(rules, loaded, recording);
+            double warmUpSeconds = warmUp(loaded, recording);
             Analysis.Result result;
-            try (Analysis analysis = analysis(directory, format, rules, loaded, recording)) {
+            try (Analysis analysis = analysis(directory, format, loaded, recording)) {
                 Recording.Cursor ticks = recording.from(0);
                 result = apply(
-                        ticks, Long.MAX_VALUE, analysis, () -> ticks.drop(RecordVerdict.NOT_APPLIED, NOT_APPLIED));
+                        ticks,
+                        Long.MAX_VALUE,
+                        analysis,
+                        () -> ticks.drop(RecordVerdict.NOT_APPLIED, StateReplay.REFUSAL));
             }
             if (trades) {
                 TradesTable.write(recording, directory, format);
@@ -137,13 +113,13 @@ public final class AnalyseCommand implements Callable<Integer> {
     }
 
     /** Processes the first ticks without output, so that the code is compiled. Returns the seconds that it took. */
-    private double warmUp(StateRules rules, List<Engine> loaded, Recording recording) throws IOException {
+    private double warmUp(NamedEngines loaded, Recording recording) throws IOException {
         long began = System.nanoTime();
-        if (warmUpRows <= 0 || recording.report().ticks() <= warmUpRows) {
+        if (warmUpRows <= 0 || loaded.direct().isEmpty() || recording.report().ticks() <= warmUpRows) {
             return 0;
         }
         Path temporary = Files.createTempDirectory("bourse-analyse");
-        try (Analysis analysis = analysis(temporary, TableFormat.CSV, rules, loaded, recording)) {
+        try (Analysis analysis = analysis(temporary, TableFormat.CSV, loaded, recording)) {
             apply(recording.from(0), warmUpRows, analysis, () -> {});
         } finally {
             for (String name : List.of("bars.csv", "states.csv", "signals.csv")) {
@@ -154,10 +130,9 @@ public final class AnalyseCommand implements Callable<Integer> {
         return secondsSince(began);
     }
 
-    private Analysis analysis(Path into, TableFormat as, StateRules rules, List<Engine> loaded, Recording recording)
-            throws IOException {
-        DerivedTopics topics = StateOptions.from(Settings.of(asSettings())).topics();
-        return new Analysis(into, as, new Partitions(partitions), rules, topics, loaded, recording);
+    private Analysis analysis(Path into, TableFormat as, NamedEngines loaded, Recording recording) throws IOException {
+
+        return new Analysis(into, as, new Partitions(partitions), options, loaded, recording);
     }
 
     private static Analysis.Result apply(Recording.Cursor ticks, long most, Analysis analysis, Runnable refused)
@@ -176,17 +151,6 @@ public final class AnalyseCommand implements Callable<Integer> {
 
     private static double secondsSince(long nanos) {
         return (System.nanoTime() - nanos) / 1e9;
-    }
-
-    private Map<String, String> asSettings() {
-        Map<String, String> all = new HashMap<>(settings);
-        if (calendar != null) {
-            all.put("calendar", calendar);
-        }
-        if (engines != null) {
-            all.put("classification.engines", engines);
-        }
-        return all;
     }
 
     private void print(

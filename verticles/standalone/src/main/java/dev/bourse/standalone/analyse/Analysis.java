@@ -2,45 +2,41 @@ package dev.bourse.standalone.analyse;
 
 import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.engine.StateView;
+import dev.bourse.classification.evaluation.ReplayedEngines;
 import dev.bourse.classification.partition.ClassificationPartition;
 import dev.bourse.data.file.Recording;
 import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.Signal;
 import dev.bourse.shared.partition.Partitions;
-import dev.bourse.state.derived.DerivedTopics;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.StateRules;
-import dev.bourse.state.instrument.TickOutcome;
-import dev.bourse.state.partition.StatePartition;
 import dev.bourse.tables.TableFormat;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies ticks in the order of their time to the state and classification engines, and writes the results. The state
  * of an instrument is written at the first tick of each later minute, and at the end. Not thread-safe.
  */
-final class Analysis implements AutoCloseable {
+final class Analysis implements StateReplay.Listener, AutoCloseable {
     private static final long MINUTE = 60_000;
-    private static final long EPOCH = 1;
 
     private final Partitions partitions;
     private final Recording recording;
     private final StateRules rules;
-    private final StatePartition[] states;
+    private final StateReplay states;
     private final ClassificationPartition[] classes;
     private final StateView view = new StateView();
-    private final DerivedTicks derived;
+    private final @Nullable ReplayedEngines batched;
     private final long[] record;
     private final BarsTable barsTable;
     private final StatesTable statesTable;
     private final SignalsTable signalsTable;
-    private long[] sequences = new long[64];
-    private long[] minuteEnds = new long[64];
+    private final long[] minuteEnds;
 
     /** Number of rows written, and the reason for each derived topic without a value. */
     record Result(long bars, long states, long signals, Map<String, String> undefined) {}
@@ -50,26 +46,19 @@ final class Analysis implements AutoCloseable {
             Path directory,
             TableFormat format,
             Partitions partitions,
-            StateRules rules,
-            DerivedTopics topics,
-            List<Engine> engines,
+            AnalysisOptions options,
+            NamedEngines named,
             Recording recording)
             throws IOException {
         this.partitions = partitions;
         this.recording = recording;
-        this.rules = rules;
-        this.states = new StatePartition[partitions.count()];
+        this.rules = options.rules();
+        this.states = new StateReplay(partitions, options, named, recording.universe(), this);
+        this.batched = named.direct().isPresent() ? null : named.replay(states, this::writeSignal);
+        List<Engine> engines = named.direct().orElse(List.of());
         this.classes = new ClassificationPartition[partitions.count()];
-        for (int partition = 0; partition < states.length; partition++) {
-            states[partition] = new StatePartition(partition, partitions, rules);
-            classes[partition] = new ClassificationPartition(partitions, engines, rules.layout());
-        }
-        this.derived = new DerivedTicks(
-                topics,
-                rules.calendar(),
-                recording.universe(),
-                Arrays.stream(states).map(StatePartition::closes).toList(),
-                this::tick);
+        Arrays.setAll(classes, partition -> new ClassificationPartition(partitions, engines, rules.layout()));
+        this.minuteEnds = new long[states.universe().nextId()];
         this.record = new long[rules.layout().stride()];
         this.barsTable = new BarsTable(directory, format, rules.bars());
         this.statesTable = new StatesTable(directory, format, rules.layout());
@@ -78,53 +67,53 @@ final class Analysis implements AutoCloseable {
 
     /** Returns false if the state has refused the tick. */
     boolean tick(int instrument, long time, long price, long size, int flags) {
-        derived.advance(time);
-        int partition = partitions.of(instrument);
-        if (instrument >= sequences.length || sequences[instrument] == 0) {
-            addInstrument(instrument, partition);
+        return states.tick(instrument, time, price, size, flags);
+    }
+
+    @Override
+    public void before(InstrumentState state, long time) {
+        int id = state.instrument().id();
+        if (time >= minuteEnds[id]) {
+            writeState(state);
+            minuteEnds[id] = Math.floorDiv(time, MINUTE) * MINUTE + MINUTE;
         }
-        if (time >= minuteEnds[instrument]) {
-            writeState(states[partition].find(instrument).orElseThrow());
-            minuteEnds[instrument] = Math.floorDiv(time, MINUTE) * MINUTE + MINUTE;
+    }
+
+    @Override
+    public void changed(Instrument instrument, long[] state) {
+        if (batched == null) {
+            classes[partitions.of(instrument.id())].classify(instrument.id(), view.show(state, 0), signalsTable);
+        } else {
+            batched.add(instrument, state);
         }
-        long sequence = ++sequences[instrument];
-        if (states[partition].apply(EPOCH, instrument, sequence, time, price, size, flags, record)) {
-            classes[partition].classify(instrument, view.show(record, 0), signalsTable);
-        }
-        TickOutcome outcome = states[partition].lastOutcome();
-        return outcome.isApplied() || outcome == TickOutcome.HELD;
+    }
+
+    private void writeSignal(Signal signal, StateView state) {
+        signalsTable.write(states.universe().byId(signal.instrument()).orElseThrow(), signal, state);
     }
 
     /** Writes the last states and the remaining bars, sorted by symbol. */
     Result finish() {
-        Map<String, String> undefined = derived.finish();
-        List<InstrumentState> all = new ArrayList<>();
-        for (StatePartition partition : states) {
-            partition.forEach(all::add);
+        Map<String, String> undefined = states.finish();
+        if (batched != null) {
+            batched.flush();
         }
-        all.sort(Comparator.comparing(state -> state.instrument().symbol()));
+        List<InstrumentState> all = states.states();
         all.forEach(this::writeState);
         all.forEach(state -> state.bars().forEach(barsTable));
         return new Result(barsTable.rows(), statesTable.rows(), signalsTable.rows(), undefined);
     }
 
-    private void addInstrument(int id, int partition) {
-        if (id >= sequences.length) {
-            int grown = Math.max(id + 1, sequences.length * 2);
-            sequences = Arrays.copyOf(sequences, grown);
-            minuteEnds = Arrays.copyOf(minuteEnds, grown);
-        }
-        minuteEnds[id] = Long.MIN_VALUE;
-        Instrument instrument = recording.universe().byId(id).orElseGet(() -> derived.instrument(id));
-        states[partition].add(instrument);
-        InstrumentState state = states[partition].find(id).orElseThrow();
+    @Override
+    public void added(InstrumentState state) {
+        Instrument instrument = state.instrument();
         state.bars()
                 .onEviction(new LaterSplits(
                         state,
                         Instrument.isDerived(instrument.symbol()) ? List.of() : recording.splits(instrument),
                         rules.bars().indicators(),
                         barsTable));
-        classes[partition].add(instrument);
+        classes[partitions.of(instrument.id())].add(instrument);
     }
 
     private void writeState(InstrumentState state) {

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
-/** The ticks of derived topics between those of a file. There are none if the index is the only topic. */
+/** The ticks of derived topics between those of a file. The index alone is only computed if it is needed. */
 final class DerivedTicks {
     private final DerivedTopics topics;
     private final List<String> symbols;
@@ -28,25 +29,28 @@ final class DerivedTicks {
     /** @param universe the instruments of the file. The topics get the ids after them */
     DerivedTicks(
             DerivedTopics topics,
+            boolean needsIndex,
             TradingCalendar calendar,
             Universe universe,
             List<ClosingPrices> closes,
             TickSink sink) {
         this.topics = topics;
-        this.symbols = topics.symbols();
+        this.symbols = needsIndex || topics.symbols().size() > 1 ? topics.symbols() : List.of();
         this.firstId =
                 universe.instruments().stream().mapToInt(Instrument::id).max().orElse(0) + 1;
         this.closes = closes;
         this.sink = sink;
         this.calculator = new TopicCalculator(calendar, reasons::put);
-        if (symbols.size() > 1) {
+        if (!symbols.isEmpty()) {
             closes.forEach(partition -> partition.interval(topics.intervalMillis()));
             intervalEnd = Long.MIN_VALUE;
         }
     }
 
-    Instrument instrument(int id) {
-        return DerivedTopics.instrument(symbols.get(id - firstId)).withId(id);
+    List<Instrument> instruments() {
+        return IntStream.range(0, symbols.size())
+                .mapToObj(index -> DerivedTopics.instrument(symbols.get(index)).withId(firstId + index))
+                .toList();
     }
 
     /** The file has reached this time. Passes on the ticks of the intervals that have ended. */

@@ -96,12 +96,18 @@ public final class InputFiles {
         for (Path path : paths) {
             Path input = path.toAbsolutePath().normalize();
             boolean replaced = output.equals(input.getParent())
-                    && String.valueOf(input.getFileName()).matches("(bars|states|signals|rejects)\\.(csv|parquet)");
+                    && String.valueOf(input.getFileName())
+                            .matches("(bars|states|signals|rejects|trades)\\.(csv|parquet)");
             if (replaced || output.startsWith(input)) {
                 throw new IllegalArgumentException(
                         "--out: '" + directory + "' is not allowed; allowed is a folder apart from " + path);
             }
         }
+    }
+
+    /** The files and folders as the user has named them. */
+    public List<Path> paths() {
+        return paths;
     }
 
     private static void put(Map<String, String> settings, String option, @Nullable String value) {

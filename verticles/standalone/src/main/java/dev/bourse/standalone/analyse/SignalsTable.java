@@ -5,6 +5,7 @@ import dev.bourse.classification.engine.Rule;
 import dev.bourse.classification.engine.StateView;
 import dev.bourse.classification.partition.ClassListener;
 import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.Signal;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.tables.Column;
 import dev.bourse.tables.TableFormat;
@@ -48,17 +49,34 @@ final class SignalsTable implements ClassListener, Rule.Inputs, AutoCloseable {
 
     @Override
     public void changed(Instrument instrument, int engine, int signalClass, long strength, StateView state, Rule rule) {
+        begin(instrument, ids[engine], versions[engine], classes[engine][signalClass], strength, state);
+        rule.inputs(state, this);
+        file.endRow();
+    }
+
+    void write(Instrument instrument, Signal signal, StateView state) {
+        begin(
+                instrument,
+                signal.source().engine(),
+                signal.source().version(),
+                signal.signalClass(),
+                signal.strength(),
+                state);
+        signal.inputs().forEach(input -> input(input.name(), input.value(), input.decimals()));
+        file.endRow();
+    }
+
+    private void begin(
+            Instrument instrument, String engine, String version, String signalClass, long strength, StateView state) {
         file.integer(state.value(StateField.TIME))
                 .text(instrument.symbol())
                 .integer(state.value(StateField.SEQUENCE))
-                .text(ids[engine])
-                .text(versions[engine])
-                .text(classes[engine][signalClass])
+                .text(engine)
+                .text(version)
+                .text(signalClass)
                 .decimal(strength, STRENGTH_DECIMALS)
                 .decimal(state.value(StateField.LAST), state.scale(instrument).price())
                 .text("");
-        rule.inputs(state, this);
-        file.endRow();
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.bourse.exchange.matching;
 
-/** Ignores all events. */
-final class NoOpListener implements MatchListener {
+/** Ignores all events. A listener that needs few of them can extend it. */
+public class NoOpListener implements MatchListener {
     @Override
     public void accepted(OrderView order) {}
 

@@ -1,0 +1,100 @@
+package dev.bourse.classification.evaluation;
+
+import dev.bourse.classification.engine.StateView;
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.BatchHeader;
+import dev.bourse.shared.message.Signal;
+import dev.bourse.shared.message.StateBatch;
+import dev.bourse.shared.message.StateField;
+import dev.bourse.shared.message.StateLayout;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Evaluates the states of a file in batches. The signals come in the order of the states, and then of the engines. An
+ * engine sees other instruments as they were at each state, never later. Used by one thread.
+ */
+public final class ReplayedEngines {
+    private static final int BATCH = 1_024;
+    private static final BatchHeader HEADER = new BatchHeader(0, 0, 0, 0, 0, 0);
+
+    private final List<BatchEngine> engines;
+    private final StateLayout layout;
+    private final Listener listener;
+    private final List<Map<Integer, String>> classes = new ArrayList<>();
+    private final Set<String> watched = new HashSet<>();
+    private final Map<String, long[]> market = new HashMap<>();
+    private final int[] instruments = new int[BATCH];
+    private final long[] records;
+    private final StateView view = new StateView();
+    private int size;
+
+    /** Receives the signals. */
+    @FunctionalInterface
+    public interface Listener {
+        /** @param state the state that caused the signal */
+        void signal(Signal signal, StateView state);
+    }
+
+    /** @throws IllegalArgumentException if states with this layout lack values that an engine needs */
+    public ReplayedEngines(List<BatchEngine> engines, StateLayout layout, Listener listener) {
+        this.engines = List.copyOf(engines);
+        this.layout = layout;
+        this.listener = listener;
+        this.records = new long[BATCH * layout.stride()];
+        for (BatchEngine engine : engines) {
+            classes.add(new HashMap<>());
+            watched.addAll(engine.market());
+        }
+        flush();
+    }
+
+    /** Adds a copy of the next state. Its signals come at the latest with {@link #flush}. */
+    public void add(Instrument instrument, long[] record) {
+        if (watched.contains(instrument.symbol())) {
+            flush();
+            market.put(instrument.symbol(), record.clone());
+        }
+        System.arraycopy(record, 0, records, size * layout.stride(), layout.stride());
+        instruments[size++] = instrument.id();
+        if (size == BATCH) {
+            flush();
+        }
+    }
+
+    /** Evaluates the states that wait. */
+    public void flush() {
+        StateBatch states = new StateBatch(
+                HEADER, layout, Arrays.copyOf(instruments, size), Arrays.copyOf(records, size * layout.stride()));
+        size = 0;
+        List<Deque<Signal>> results = new ArrayList<>();
+        for (BatchEngine engine : engines) {
+            results.add(new ArrayDeque<>(
+                    engine.evaluate(EvaluationRequest.of(engine.market(), market, states, id -> true))));
+        }
+        for (int row = 0; row < states.size(); row++) {
+            for (int engine = 0; engine < results.size(); engine++) {
+                Signal next = results.get(engine).peek();
+                if (next != null
+                        && next.instrument() == states.instrument(row)
+                        && next.cause().sequence() == states.value(row, StateField.SEQUENCE)) {
+                    passIfChanged(engine, results.get(engine).remove(), row);
+                }
+            }
+        }
+    }
+
+    private void passIfChanged(int engine, Signal result, int row) {
+        String before = classes.get(engine).put(result.instrument(), result.signalClass());
+        if (!result.signalClass().equals(before == null ? engines.get(engine).restingClass() : before)) {
+            listener.signal(result, view.show(records, row * layout.stride()));
+        }
+    }
+}

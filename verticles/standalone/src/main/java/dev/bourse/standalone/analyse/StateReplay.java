@@ -1,0 +1,122 @@
+package dev.bourse.standalone.analyse;
+
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.instrument.Universe;
+import dev.bourse.shared.message.StateLayout;
+import dev.bourse.shared.partition.Partitions;
+import dev.bourse.state.instrument.InstrumentState;
+import dev.bourse.state.instrument.StateRules;
+import dev.bourse.state.instrument.TickOutcome;
+import dev.bourse.state.partition.StatePartition;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the ticks of a recording and of its derived topics to the states, as the state group does. Used by one
+ * thread.
+ */
+public final class StateReplay {
+    /** Why a state refuses a tick of a file. */
+    public static final String REFUSAL = "a cancel finds no trade, or a value leaves the range of 64 bits";
+
+    private static final long EPOCH = 1;
+
+    private final Partitions partitions;
+    private final StateLayout layout;
+    private final Listener listener;
+    private final StatePartition[] states;
+    private final DerivedTicks derived;
+    private final Universe universe;
+    private final @Nullable InstrumentState[] byId;
+    private final long[] sequences;
+    private final long[] record;
+
+    /** Follows a replay. */
+    public interface Listener {
+        /** The first tick of an instrument comes next. */
+        default void added(InstrumentState state) {}
+
+        /** A tick with this time comes next. */
+        default void before(InstrumentState state, long time) {}
+
+        /** A tick has given this state. The array is reused. */
+        void changed(Instrument instrument, long[] record);
+    }
+
+    /** @param engines the index is computed if they need it */
+    public StateReplay(
+            Partitions partitions,
+            AnalysisOptions options,
+            NamedEngines engines,
+            Universe recorded,
+            Listener listener) {
+        StateRules rules = options.rules();
+        this.partitions = partitions;
+        this.layout = rules.layout();
+        this.listener = listener;
+        this.states = new StatePartition[partitions.count()];
+        Arrays.setAll(states, partition -> new StatePartition(partition, partitions, rules));
+        this.derived = new DerivedTicks(
+                options.topics(),
+                engines.market().contains(Instrument.INDEX),
+                rules.calendar(),
+                recorded,
+                Arrays.stream(states).map(StatePartition::closes).toList(),
+                this::tick);
+        this.universe = Universe.of(Stream.concat(recorded.instruments().stream(), derived.instruments().stream())
+                .toList());
+        this.byId = new InstrumentState[universe.nextId()];
+        this.sequences = new long[universe.nextId()];
+        this.record = new long[layout.stride()];
+    }
+
+    /** The recorded instruments and the derived topics. */
+    Universe universe() {
+        return universe;
+    }
+
+    StateLayout layout() {
+        return layout;
+    }
+
+    /** The number of an instrument's last tick. */
+    public long sequence(int instrument) {
+        return sequences[instrument];
+    }
+
+    /** Returns false if the state has refused the tick. */
+    public boolean tick(int instrument, long time, long price, long size, int flags) {
+        derived.advance(time);
+        StatePartition partition = states[partitions.of(instrument)];
+        InstrumentState state = byId[instrument];
+        if (state == null) {
+            partition.add(universe.byId(instrument).orElseThrow());
+            state = partition.find(instrument).orElseThrow();
+            byId[instrument] = state;
+            listener.added(state);
+        }
+        listener.before(state, time);
+        if (partition.apply(EPOCH, instrument, ++sequences[instrument], time, price, size, flags, record)) {
+            listener.changed(state.instrument(), record);
+        }
+        return partition.lastOutcome().isApplied() || partition.lastOutcome() == TickOutcome.HELD;
+    }
+
+    /** Ends the derived topics. Returns those that never had a value, each with the reason. */
+    Map<String, String> finish() {
+        return derived.finish();
+    }
+
+    /** All states, sorted by symbol. */
+    List<InstrumentState> states() {
+        return Arrays.stream(byId)
+                .filter(Objects::nonNull)
+                .sorted(Comparator.comparing(state -> state.instrument().symbol()))
+                .toList();
+    }
+}

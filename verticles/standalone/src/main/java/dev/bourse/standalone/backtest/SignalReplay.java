@@ -1,0 +1,122 @@
+package dev.bourse.standalone.backtest;
+
+import dev.bourse.backtest.Backtest;
+import dev.bourse.backtest.BacktestResult;
+import dev.bourse.backtest.report.ReportPage;
+import dev.bourse.classification.evaluation.ReplayedEngines;
+import dev.bourse.data.file.Recording;
+import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.data.record.TickSink;
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.Signal;
+import dev.bourse.shared.message.StateColumns;
+import dev.bourse.shared.message.StateField;
+import dev.bourse.shared.message.TickFlags;
+import dev.bourse.shared.partition.Partitions;
+import dev.bourse.standalone.analyse.AnalysisOptions;
+import dev.bourse.standalone.analyse.NamedEngines;
+import dev.bourse.standalone.analyse.StateReplay;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes ticks and their signals to a backtest. Engines work in batches, so ticks wait here until their signals are
+ * known. The backtest gets each signal directly after its tick.
+ */
+final class SignalReplay implements StateReplay.Listener {
+    private static final int MAX_WAITING = 4_096;
+
+    private final Recording recording;
+    private final Backtest backtest;
+    private final ReportPage page;
+    private final StateReplay states;
+    private final ReplayedEngines engines;
+    private final List<Tick> ticks = new ArrayList<>();
+    private final Deque<Signal> signals = new ArrayDeque<>();
+    private @Nullable BigDecimal last;
+
+    /** @param last the price of the state that the tick has given, if there is one */
+    private record Tick(
+            Instrument instrument,
+            long sequence,
+            long time,
+            long price,
+            long size,
+            int flags,
+            @Nullable BigDecimal last) {
+        boolean caused(Signal signal) {
+            return signal.instrument() == instrument.id() && signal.cause().sequence() == sequence;
+        }
+    }
+
+    SignalReplay(Recording recording, AnalysisOptions options, NamedEngines named, Backtest backtest, ReportPage page) {
+        this.recording = recording;
+        this.backtest = backtest;
+        this.page = page;
+        this.states = new StateReplay(new Partitions(1), options, named, recording.universe(), this);
+        this.engines = named.replay(states, (signal, state) -> {
+            if (isTraded(signal.instrument())) {
+                signals.add(signal);
+            }
+        });
+    }
+
+    BacktestResult run() throws IOException {
+        Recording.Cursor cursor = recording.from(0);
+        TickSink sink = (id, time, price, size, flags) -> {
+            last = null;
+            if (states.tick(id, time, price, size, flags)) {
+                Instrument instrument = recording.universe().byId(id).orElseThrow();
+                ticks.add(new Tick(instrument, states.sequence(id), time, price, size, flags, last));
+            } else {
+                cursor.drop(RecordVerdict.NOT_APPLIED, StateReplay.REFUSAL);
+            }
+        };
+        while (cursor.next(sink)) {
+            if (ticks.size() == MAX_WAITING) {
+                trade();
+            }
+        }
+        trade();
+        return backtest.finish();
+    }
+
+    @Override
+    public void changed(Instrument instrument, long[] record) {
+        engines.add(instrument, record);
+        if (isTraded(instrument.id())) {
+            last = StateColumns.Unit.PRICE.value(
+                    instrument, record[StateField.DECIMALS.ordinal()], record[StateField.LAST.ordinal()]);
+        }
+    }
+
+    /** Derived topics have no market. */
+    private boolean isTraded(int instrument) {
+        return recording.universe().byId(instrument).isPresent();
+    }
+
+    private void trade() {
+        engines.flush();
+        for (Tick tick : ticks) {
+            backtest.tick(tick.instrument(), tick.time(), tick.price(), tick.size(), tick.flags());
+            if (tick.last() != null) {
+                page.price(tick.instrument().symbol(), tick.time(), tick.last());
+                if (TickFlags.isQuote(tick.flags())) {
+                    backtest.mark(tick.instrument(), tick.last());
+                }
+            }
+            while (!signals.isEmpty() && tick.caused(signals.element())) {
+                backtest.signal(signals.remove());
+            }
+        }
+        ticks.clear();
+        if (!signals.isEmpty()) {
+            throw new IllegalStateException("no tick has caused " + signals.element());
+        }
+    }
+}
