@@ -76,6 +76,11 @@ final class ClusterProcess {
         }
     }
 
+    /** The processes of its engines. */
+    List<ProcessHandle> children() {
+        return process.children().toList();
+    }
+
     /** Sends SIGKILL. */
     void kill() {
         process.descendants().forEach(ProcessHandle::destroyForcibly);

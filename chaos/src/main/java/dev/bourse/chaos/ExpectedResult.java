@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import picocli.CommandLine;
@@ -38,8 +39,8 @@ record ExpectedResult(
     static final List<String> BAR_COLUMNS =
             List.of("start", "open", "high", "low", "close", "volume", "buyVolume", "sellVolume", "vwap", "trades");
 
-    /** Runs {@code analyse}. */
-    static ExpectedResult of(Path file, Path folder) {
+    /** Runs {@code analyse} with the built-in engines, and with a further one if there is one. */
+    static ExpectedResult of(Path file, Path folder, Optional<Path> engine) {
         StringWriter out = new StringWriter();
         int code = new CommandLine(new AnalyseCommand())
                 .setOut(new PrintWriter(out))
@@ -54,16 +55,20 @@ record ExpectedResult(
                         DERIVED,
                         "--set",
                         DERIVED_INTERVAL,
+                        "--engines",
+                        "range,crossover,reversion"
+                                + engine.map(own -> "," + own).orElse(""),
                         "--warm-up",
                         "0");
         if (code != 0) {
             throw new IllegalStateException("analyse ended with code " + code + ": " + out);
         }
         Map<String, LongList> signals = new TreeMap<>();
-        rows(
-                folder.resolve("signals.csv"),
-                row -> signals.computeIfAbsent(row.split(",", 3)[1], symbol -> new LongList())
-                        .addHash(row));
+        rows(folder.resolve("signals.csv"), row -> {
+            String[] columns = row.split(",", 5);
+            signals.computeIfAbsent(PythonEngine.stream(columns[1], columns[3]), stream -> new LongList())
+                    .addHash(row);
+        });
         Map<String, Map<String, List<String>>> bars = new TreeMap<>();
         List<String> header = header(folder.resolve("bars.csv"));
         rows(folder.resolve("bars.csv"), row -> {

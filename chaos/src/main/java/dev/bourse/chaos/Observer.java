@@ -202,7 +202,9 @@ final class Observer {
         stream.applied = batch.header().sequence();
         for (Signal signal : batch.signals()) {
             count++;
-            rows.computeIfAbsent(signal.symbol(), symbol -> new LongList()).addHash(SignalRow.of(signal));
+            rows.computeIfAbsent(
+                            PythonEngine.stream(signal.symbol(), signal.source().engine()), symbol -> new LongList())
+                    .addHash(SignalRow.of(signal));
         }
     }
 

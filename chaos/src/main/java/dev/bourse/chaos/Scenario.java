@@ -1,5 +1,7 @@
 package dev.bourse.chaos;
 
+import dev.bourse.shared.process.Program;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +40,8 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
     enum Needs {
         NOTHING,
         NETWORK,
-        DISK
+        DISK,
+        PYTHON
     }
 
     /** All scenarios. */
@@ -48,6 +51,7 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
         for (String group : List.of("data", "state", "classification", "web")) {
             all.add(new Scenario("kill-" + group, Needs.NOTHING, run -> kill(run, group)));
         }
+        all.add(new Scenario("kill-python", Needs.PYTHON, PythonEngine::awaitInUse, Scenario::killPython));
         all.add(new Scenario("kill-random", Needs.NOTHING, run -> killAtRandom(run, new Random(seed))));
         for (String group : List.of("data", "state", "classification")) {
             all.add(new Scenario("freeze-" + group, Needs.NOTHING, run -> freeze(run, group)));
@@ -78,6 +82,8 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
     Optional<String> impossible(Path folder) {
         return switch (needs) {
             case NOTHING -> Optional.empty();
+            case PYTHON ->
+                Program.run("python3", "-V").code() == 0 ? Optional.empty() : Optional.of("python3 is missing");
             case NETWORK ->
                 TwoMachines.possible() ? Optional.empty() : Optional.of("only root can create network namespaces");
             case DISK ->
@@ -94,9 +100,10 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
         return name.startsWith("freeze") || needs == Needs.NETWORK ? 5 : 30;
     }
 
-    TestEnvironment environment(Path folder) {
+    TestEnvironment environment(Path folder) throws IOException {
         return switch (needs) {
             case NOTHING -> TestEnvironment.PLAIN;
+            case PYTHON -> new PythonEngine(folder);
             case NETWORK -> new TwoMachines();
             case DISK -> new SmallDisk(folder.resolve("disk"));
         };
@@ -109,6 +116,15 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
         killAndRestart(run, group + "-2");
     }
 
+    /** Kills the process of an engine, freezes its successor, and then kills the JVM that runs the third one. */
+    private static void killPython(ScenarioRun run) {
+        run.awaitShare(0.1);
+        for (String signal : List.of("KILL", "STOP")) {
+            run.injectFault("SIG" + signal + " Python", () -> PythonEngine.replace(run, signal));
+        }
+        killAndRestart(run, PythonEngine.host(run));
+    }
+
     private static void killAndRestart(ScenarioRun run, String name) {
         run.awaitRecovery();
         run.injectFault("SIGKILL " + ClusterProcesses.group(name), () -> run.kill(name));
@@ -116,7 +132,7 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
     }
 
     private static void killAtRandom(ScenarioRun run, Random random) {
-        List<String> names = run.names();
+        List<String> names = run.processes().names();
         for (double share = 0.1; share < 0.9; share += 0.2) {
             run.awaitShare(share);
             killAndRestart(run, names.get(random.nextInt(names.size())));
@@ -126,7 +142,7 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
     /** Kills one process after another while there are ticks. */
     private static void killHundred(ScenarioRun run) {
         run.awaitShare(0.01);
-        List<String> names = run.names();
+        List<String> names = run.processes().names();
         for (int kill = 0; kill < HUNDRED && run.isBefore(0.97); kill++) {
             killAndRestart(run, names.get(kill % names.size()));
         }
@@ -141,9 +157,9 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
     private static void freezeAtStart(ScenarioRun run) {
         String name = "state-1";
         run.awaitJoined(name);
-        run.signal(name, "STOP");
+        run.processes().get(name).signal("STOP");
         run.sleep(SLIGHTLY_LONGER_MILLIS);
-        run.signal(name, "CONT");
+        run.processes().get(name).signal("CONT");
     }
 
     /** A pause that is too short for a removal from the cluster, during a failover. */
@@ -151,9 +167,9 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
         run.awaitShare(0.1);
         run.injectFault("SIGKILL state, SIGSTOP data", () -> {
             run.kill("state-1");
-            run.signal("data-1", "STOP");
+            run.processes().get("data-1").signal("STOP");
             run.sleep(SHORT_MILLIS);
-            run.signal("data-1", "CONT");
+            run.processes().get("data-1").signal("CONT");
         });
         run.restart("state-1");
     }
@@ -166,9 +182,9 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
 
     private static void freeze(ScenarioRun run, String name, long millis) {
         run.injectFault("SIGSTOP " + ClusterProcesses.group(name), () -> {
-            run.signal(name, "STOP");
+            run.processes().get(name).signal("STOP");
             run.sleep(millis);
-            run.signal(name, "CONT");
+            run.processes().get(name).signal("CONT");
         });
         run.awaitReady(name);
     }
@@ -181,7 +197,7 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
                 run.sleep(DISCONNECTED_MILLIS);
             });
             run.injectFault("network reconnected", machines::reconnect);
-            run.names().forEach(run::awaitReady);
+            run.processes().names().forEach(run::awaitReady);
         }
     }
 
@@ -196,7 +212,7 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
 
     private static void restartAll(ScenarioRun run) {
         run.awaitShare(0.05);
-        for (String name : run.names()) {
+        for (String name : run.processes().names()) {
             run.injectFault("clean restart", () -> run.terminate(name));
             run.sleep(DOWN_MILLIS);
             run.restart(name);
@@ -211,7 +227,7 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
         ResourceTrend trend = new ResourceTrend();
         run.awaitShare(0.02);
         while (run.isBefore(0.97)) {
-            trend.add(run.sample());
+            trend.add(run.processes().sample());
             killAndRestart(run, ScenarioRun.GROUPS.get(random.nextInt(ScenarioRun.GROUPS.size())) + "-2");
             run.sleep(random.nextLong(SOAK_MILLIS / 2, SOAK_MILLIS * 3 / 2));
         }

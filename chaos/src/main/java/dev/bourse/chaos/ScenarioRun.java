@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 final class ScenarioRun implements AutoCloseable {
     static final List<String> GROUPS = List.of("state", "classification", "web", "data");
 
+    static final int PARTITIONS = 16;
     private static final long START_SECONDS = 180;
     /** Each partition sends states at least once a second. */
     private static final long MAX_PAUSE_MILLIS = 1_500;
@@ -75,7 +76,7 @@ final class ScenarioRun implements AutoCloseable {
         cluster.put("cluster.config", clusterXml.toAbsolutePath().toString());
         cluster.put("cluster.port", String.valueOf(port));
         // Nine processes share this machine. More partitions would leave no processor free for a failover.
-        cluster.put("cluster.partitions", "16");
+        cluster.put("cluster.partitions", String.valueOf(PARTITIONS));
         cluster.put("cluster.backup-apart", environment.backupApart());
         // Large enough for the observer to read every signal, even if it was busy for half a minute.
         cluster.put("log.signals-megabytes", "4");
@@ -103,6 +104,7 @@ final class ScenarioRun implements AutoCloseable {
             environment.disk().ifPresent(disk -> settings.add("--data.rejects.file=" + disk.resolve(process)));
         }
         if (ClusterProcesses.group(process).equals("classification")) {
+            settings.addAll(environment.classificationSettings());
             environment.disk().ifPresent(disk -> {
                 settings.add("--classification.log=signals");
                 settings.add("--classification.log-file=" + disk.resolve(process));
@@ -153,7 +155,7 @@ final class ScenarioRun implements AutoCloseable {
         awaitOrThrow(() -> processes.get(name).management().isPresent());
     }
 
-    private void awaitOrThrow(BooleanSupplier condition) {
+    void awaitOrThrow(BooleanSupplier condition) {
         if (!await.until(condition, START_SECONDS)) {
             throw new IllegalStateException("the cluster did not start: " + processes.unready());
         }
@@ -200,11 +202,6 @@ final class ScenarioRun implements AutoCloseable {
         return Clock.SYSTEM.millis() < feedStart + (long) (share * ticks.seconds() * 1_000);
     }
 
-    /** The resources that the cluster uses now. */
-    ResourceTrend.Sample sample() {
-        return processes.sample();
-    }
-
     /** The failovers since a moment. */
     private String failovers(long since) {
         try {
@@ -215,6 +212,10 @@ final class ScenarioRun implements AutoCloseable {
             Thread.currentThread().interrupt();
             return "";
         }
+    }
+
+    ClusterProcesses processes() {
+        return processes;
     }
 
     void kill(String name) {
@@ -248,14 +249,6 @@ final class ScenarioRun implements AutoCloseable {
     /** Removes a dead process that is not restarted. */
     void remove(String name) {
         processes.remove(name);
-    }
-
-    void signal(String name, String signal) {
-        processes.get(name).signal(signal);
-    }
-
-    List<String> names() {
-        return processes.names();
     }
 
     TestEnvironment environment() {

@@ -6,7 +6,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /** A disk of a few megabytes for all files that processes write. Needs root. */
@@ -58,21 +57,6 @@ final class SmallDisk implements TestEnvironment {
         } catch (IOException stuck) {
             throw new UncheckedIOException(stuck);
         }
-    }
-
-    @Override
-    public List<String> hosts() {
-        return PLAIN.hosts();
-    }
-
-    @Override
-    public ProcessLocation observer() {
-        return PLAIN.observer();
-    }
-
-    @Override
-    public ProcessLocation locationOf(String name) {
-        return PLAIN.locationOf(name);
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
@@ -24,7 +25,8 @@ record Suite(GroupCommands groupCommands, TickFile ticks, Path folder, Consumer<
             Files.createDirectories(folder);
             log.accept("writing " + ticks.rows() + " ticks of " + ticks.symbols() + " symbols, seed " + ticks.seed());
             Path file = ticks.write(folder.resolve("ticks.csv"));
-            ExpectedResult expectedResult = ExpectedResult.of(file, Files.createDirectories(folder.resolve("answer")));
+            ExpectedResult expectedResult =
+                    ExpectedResult.of(file, Files.createDirectories(folder.resolve("answer")), Optional.empty());
             log.accept(expectedResult.signalCount() + " signals are expected");
             return new Prepared(this, file, expectedResult);
         } catch (IOException unwritable) {
@@ -46,6 +48,9 @@ record Suite(GroupCommands groupCommands, TickFile ticks, Path folder, Consumer<
             suite.log().accept(scenario.name() + ": starting, logs in " + logs);
             try {
                 Files.createDirectories(logs);
+                ExpectedResult expected = scenario.needs() == Scenario.Needs.PYTHON
+                        ? ExpectedResult.of(file, logs.resolve("answer"), Optional.of(PythonEngine.write(logs)))
+                        : expectedResult;
                 try (ScenarioRun run = new ScenarioRun(
                         suite.groupCommands(),
                         file,
@@ -57,7 +62,7 @@ record Suite(GroupCommands groupCommands, TickFile ticks, Path folder, Consumer<
                     scenario.start().accept(run);
                     run.startFeed();
                     scenario.script().accept(run);
-                    return run.result(scenario.name(), expectedResult);
+                    return run.result(scenario.name(), expected);
                 }
             } catch (IOException | ExecutionException | InterruptedException | RuntimeException failed) {
                 return ScenarioResult.failed(scenario.name(), expectedResult, failed);

@@ -7,13 +7,24 @@ import java.util.Optional;
 /** The machines, the network and the disk of the processes in a run. */
 interface TestEnvironment extends AutoCloseable {
     /** Addresses of possible cluster members. */
-    List<String> hosts();
+    default List<String> hosts() {
+        return List.of("127.0.0.1");
+    }
 
     /** The location of the observer. */
-    ProcessLocation observer();
+    default ProcessLocation observer() {
+        return ProcessLocation.LOCAL;
+    }
 
     /** The location of a process. */
-    ProcessLocation locationOf(String name);
+    default ProcessLocation locationOf(String name) {
+        return ProcessLocation.LOCAL;
+    }
+
+    /** Further settings of the classification processes. */
+    default List<String> classificationSettings() {
+        return List.of();
+    }
 
     /** A small disk for the files that processes write, if there is one. */
     default Optional<Path> disk() {
@@ -29,20 +40,5 @@ interface TestEnvironment extends AutoCloseable {
     default void close() {}
 
     /** All processes run on this machine, over the loopback interface. */
-    TestEnvironment PLAIN = new TestEnvironment() {
-        @Override
-        public List<String> hosts() {
-            return List.of("127.0.0.1");
-        }
-
-        @Override
-        public ProcessLocation observer() {
-            return ProcessLocation.LOCAL;
-        }
-
-        @Override
-        public ProcessLocation locationOf(String name) {
-            return ProcessLocation.LOCAL;
-        }
-    };
+    TestEnvironment PLAIN = new TestEnvironment() {};
 }
