@@ -8,12 +8,14 @@ import dev.bourse.shared.launch.Group;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The data group. It reads ticks from feeds and sends them in batches to the state group. */
 public final class DataGroup implements Group {
     static final String NAME = "data";
 
     private final Function<Settings, Optional<Feed>> own;
+    private volatile @Nullable DataVerticle running;
 
     /** Uses the feeds that {@link java.util.ServiceLoader} finds. */
     public DataGroup() {
@@ -44,8 +46,16 @@ public final class DataGroup implements Group {
     public Future<?> deploy(Node node, Settings settings) {
         DataVerticle verticle = new DataVerticle(node, DataOptions.from(settings, own.apply(settings)));
         return node.vertx().deployVerticle(verticle).onSuccess(deployed -> {
+            running = verticle;
             settings.follow(DataOptions::instruments, verticle::changeInstruments);
             settings.live().follow("data.", next -> ConfiguredFeeds.from(next, own.apply(next)), verticle::changeFeeds);
         });
+    }
+
+    @Override
+    public Optional<String> announcement() {
+        return Optional.ofNullable(running)
+                .flatMap(DataVerticle::feedProblem)
+                .map(problem -> "A feed does not work: " + problem);
     }
 }

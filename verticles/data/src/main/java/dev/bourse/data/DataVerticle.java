@@ -275,6 +275,11 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
                 : Health.Status.down("no partition owned yet");
     }
 
+    /** Why a feed sends no ticks. Safe for all threads. */
+    Optional<String> feedProblem() {
+        return feeds.problem();
+    }
+
     private void answerReport(Message<Object> request) {
         request.reply(feeds.report());
     }

@@ -131,6 +131,12 @@ public final class WebServer extends VerticleBase {
                 .compose(files -> rest.router(vertx, stream).compose(api -> listen(router(files, api, bridge))));
     }
 
+    @Override
+    public Future<?> stop() {
+        news.stop();
+        return Future.succeededFuture();
+    }
+
     private void measure() {
         node.telemetry()
                 .gauge(

@@ -16,6 +16,7 @@ import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketClientOptions;
 import io.vertx.core.http.WebSocketConnectOptions;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.ThreadLocalRandom;
@@ -77,6 +78,13 @@ final class VenueClient {
                         .setMaxConnections(2 * VenueFeed.MOST_MARKETS)
                         .setMaxFrameSize(MOST_BYTES)
                         .setMaxMessageSize(MOST_BYTES));
+    }
+
+    /** The message of a network failure can be a mere host name. */
+    static String reason(Throwable failure) {
+        return failure instanceof IOException || failure.getMessage() == null
+                ? failure.toString()
+                : failure.getMessage();
     }
 
     long timeoutMillis() {

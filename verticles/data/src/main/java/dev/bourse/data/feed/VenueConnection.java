@@ -60,7 +60,7 @@ final class VenueConnection {
                                 open.close();
                             }
                         },
-                        failure -> during(number, () -> reconnect(String.valueOf(failure.getMessage()))));
+                        failure -> during(number, () -> reconnect(VenueClient.reason(failure))));
     }
 
     boolean isOpen() {
@@ -90,7 +90,7 @@ final class VenueConnection {
             listener.message(text);
         }));
         fresh.pongHandler(pong -> during(number, () -> silentChecks = 0));
-        fresh.exceptionHandler(failure -> during(number, () -> reconnect(String.valueOf(failure.getMessage()))));
+        fresh.exceptionHandler(failure -> during(number, () -> reconnect(VenueClient.reason(failure))));
         fresh.closeHandler(closed -> during(number, () -> reconnect("the venue closed the connection")));
     }
 

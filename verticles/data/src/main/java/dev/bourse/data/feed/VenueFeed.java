@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,6 +34,7 @@ final class VenueFeed implements Feed {
     static final int MOST_MARKETS = 50;
 
     private static final Logger LOG = LoggerFactory.getLogger(VenueFeed.class);
+    private static final long START_SECONDS = 2;
     private static final Pattern SYMBOL = Pattern.compile("[A-Z0-9][A-Z0-9./_-]{0,31}");
 
     private final Venue venue;
@@ -82,14 +84,15 @@ final class VenueFeed implements Feed {
         return true;
     }
 
-    /** Does not wait for the venue, so that other feeds work while it is away. */
+    /** Waits briefly, so that the user learns of a wrong symbol. Other feeds must work while the venue is away. */
     @Override
     public Future<Void> start(FeedContext context) {
         VenueClient client = new VenueClient(context.node(), Objects.requireNonNull(options));
         counters = new RecordCounters(context.rejections());
         shared = new VenueSession.Shared(context.node(), venue, client, new LiveIntake(context), counters);
-        symbols.forEach(symbol -> list(symbol, client.backoff()));
-        return Future.succeededFuture();
+        Future<?> lookups = Future.all(symbols.stream().map(symbol -> list(symbol, client.backoff())).toList());
+// The timeout of a composite future would continue on another thread.
+return Future.any(lookups, context.node().vertx().timer(START_SECONDS, TimeUnit.SECONDS)).mapEmpty();
     }
 
     @Override
@@ -150,9 +153,9 @@ final class VenueFeed implements Feed {
     }
 
     /** Adds the instrument of a market with the decimals of the venue. */
-    private void list(String symbol, Backoff pauses) {
+    private Future<?> list(String symbol, Backoff pauses) {
         Node node = shared().node();
-        shared().client()
+        return shared().client()
                 .get(venue.listing(symbol))
                 .compose(listing -> node.instruments()
                         .addAll(List.of(listing.draft()))
@@ -165,8 +168,8 @@ final class VenueFeed implements Feed {
                     if (stopped) {
                         return;
                     }
-                    String failure =
-                            "%s %s: looking up the market failed: %s".formatted(name(), symbol, cause.getMessage());
+                    String failure = "%s %s: looking up the market failed: %s"
+                            .formatted(name(), symbol, VenueClient.reason(cause));
                     long pause = pauses.nextMillis();
                     failures.put(symbol, failure);
                     LOG.warn("{}, retrying in {} ms", failure, pause);

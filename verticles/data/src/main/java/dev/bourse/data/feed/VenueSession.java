@@ -225,7 +225,7 @@ final class VenueSession implements VenueConnection.Listener {
                     LOG.warn(
                             "{}: request failed: {}, retrying in {} ms",
                             name,
-                            helped.cause().getMessage(),
+                            VenueClient.reason(helped.cause()),
                             pause);
                 }
                 vertx.setTimer(pause, due -> finish());

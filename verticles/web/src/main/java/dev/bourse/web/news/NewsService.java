@@ -33,6 +33,7 @@ public final class NewsService {
     private final Counter received;
     private final Counter failures;
     private int inFlight;
+    private volatile boolean stopped;
 
     /**
      * The options of the news.
@@ -62,7 +63,16 @@ public final class NewsService {
                         TRIM_MILLIS,
                         due -> index.beyond(options.kept())
                                 .forEach(item -> node.logs().news().remove(item.key())));
-        return on(context, node.logs().news().follow((key, text) -> context.runOnContext(now -> changed(key, text))));
+        return on(context, node.logs().news().follow((key, text) -> {
+            if (!stopped) {
+                context.runOnContext(now -> changed(key, text));
+            }
+        }));
+    }
+
+    /** Ignores further items, since the cluster outlives the context. */
+    public void stop() {
+        stopped = true;
     }
 
     /** Calls a listener for each new item. */
