@@ -90,9 +90,11 @@ final class VenueFeed implements Feed {
         VenueClient client = new VenueClient(context.node(), Objects.requireNonNull(options));
         counters = new RecordCounters(context.rejections());
         shared = new VenueSession.Shared(context.node(), venue, client, new LiveIntake(context), counters);
-        Future<?> lookups = Future.all(symbols.stream().map(symbol -> list(symbol, client.backoff())).toList());
-// The timeout of a composite future would continue on another thread.
-return Future.any(lookups, context.node().vertx().timer(START_SECONDS, TimeUnit.SECONDS)).mapEmpty();
+        Future<?> lookups = Future.all(
+                symbols.stream().map(symbol -> list(symbol, client.backoff())).toList());
+        // The timeout of a composite future would continue on another thread.
+        return Future.any(lookups, context.node().vertx().timer(START_SECONDS, TimeUnit.SECONDS))
+                .mapEmpty();
     }
 
     @Override
