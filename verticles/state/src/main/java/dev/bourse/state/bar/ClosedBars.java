@@ -27,19 +27,9 @@ final class ClosedBars {
         return size;
     }
 
-    /** Start of the bar that was added last, 0 if there was none. */
-    long newestStart() {
-        return newestStart;
-    }
-
     /** End of the bar that was added last, 0 if there was none. */
     long newestEnd() {
         return newestEnd;
-    }
-
-    /** Close of the bar that was added last, 0 if there was none. */
-    long newestClose() {
-        return newestClose;
     }
 
     /** Adds a bar that is newer than all others. */
