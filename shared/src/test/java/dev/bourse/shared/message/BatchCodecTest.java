@@ -3,6 +3,7 @@ package dev.bourse.shared.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bourse.shared.indicator.BarIndicator;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -84,7 +85,8 @@ class BatchCodecTest {
 
     private static StateBatch states(Random random) {
         StateLayout layout = new StateLayout(
-                List.of(List.<Integer>of(), List.of(20), List.of(2, 50, 10_000)).get(random.nextInt(3)));
+                List.of(List.<Integer>of(), List.of(20), List.of(2, 50, 10_000)).get(random.nextInt(3)),
+                List.of(BarIndicator.parse("bollinger:20:2.5@500t")));
         int size = random.nextInt(20);
         return new StateBatch(
                 header(random),
