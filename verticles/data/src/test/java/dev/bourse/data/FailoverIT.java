@@ -33,8 +33,7 @@ final class FailoverIT {
     private static List<Tick> expected(int symbol) {
         List<Tick> ticks = new ArrayList<>();
         for (int row = symbol; row < ROWS; row += SYMBOLS) {
-            ticks.add(
-                    new Tick("S" + symbol, ticks.size() + 1, CountedFile.START + row, (row + 1) * 1_000_000L, 10_000));
+            ticks.add(new Tick("S" + symbol, ticks.size() + 1, CountedFile.START + row, row + 1L, 1));
         }
         return ticks;
     }

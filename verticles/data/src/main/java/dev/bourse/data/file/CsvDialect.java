@@ -2,8 +2,8 @@ package dev.bourse.data.file;
 
 import dev.bourse.data.layout.Row;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -16,8 +16,7 @@ import java.util.stream.IntStream;
  * @param names of the columns, numbers if there is no header
  */
 record CsvDialect(char separator, char quote, int skipped, List<String> names) {
-    /** A comma can be part of a number and a space part of a time, so these come last. */
-    private static final List<Character> SEPARATORS = List.of('\t', ';', '|', ',', ' ');
+    private static final List<Character> SEPARATORS = List.of(',', '\t', ';', '|', ' ');
 
     private static final int LINES = 100;
     private static final Pattern VALUE = Pattern.compile("[-+$]?\\d[-+\\d.,:/ TZ]*");
@@ -31,24 +30,35 @@ record CsvDialect(char separator, char quote, int skipped, List<String> names) {
                                 .find()
                 ? '\''
                 : '"';
-        for (char separator : SEPARATORS) {
-            List<List<String>> rows =
-                    lines.stream().map(line -> split(line, separator, quote)).toList();
-            int[] widths = IntStream.range(0, lines.size())
-                    .filter(line -> !isComment(lines.get(line)))
-                    .map(line -> rows.get(line).size())
-                    .toArray();
-            int[] separated =
-                    Arrays.stream(widths).filter(width -> width > 1).sorted().toArray();
-            if (2 * separated.length >= widths.length && separated.length > 0 && !head.contains("\0")) {
-                Optional<CsvDialect> table = table(lines, rows, separated[separated.length / 2], separator, quote);
-                if (table.isPresent()) {
-                    return table.get();
-                }
-            }
-        }
-        throw new IllegalArgumentException(
-                "the format is unknown; known are CSV, JSON, Parquet and ITCH 5.0, also in gz, zst and zip");
+        char separator =
+                Collections.max(SEPARATORS, Comparator.comparingLong(candidate -> plainCells(lines, candidate, quote)));
+        List<List<String>> rows =
+                lines.stream().map(line -> split(line, separator, quote)).toList();
+        int[] widths = IntStream.range(0, lines.size())
+                .filter(line -> !isComment(lines.get(line)))
+                .map(line -> rows.get(line).size())
+                .filter(width -> width > 1)
+                .sorted()
+                .toArray();
+        Optional<CsvDialect> table = widths.length == 0 || head.contains("\0")
+                ? Optional.empty()
+                : table(lines, rows, widths[widths.length / 2], separator, quote);
+        return table.orElseThrow(() -> new IllegalArgumentException(
+                "the format is unknown; known are CSV, JSON, Parquet and ITCH 5.0, also in gz, zst and zip"));
+    }
+
+    /**
+     * The right separator leaves the most cells that are one number or time. A space counts only as the last resort.
+     */
+    private static long plainCells(List<String> lines, char separator, char quote) {
+        long count = lines.stream()
+                .filter(line -> !isComment(line))
+                .map(line -> split(line, separator, quote))
+                .filter(cells -> cells.size() > 1)
+                .flatMap(List::stream)
+                .filter(VALUE.asMatchPredicate())
+                .count();
+        return separator == ' ' ? Math.min(1, count) : count;
     }
 
     /** Titles and comments can stand before the table. Its header is the last wide line before the first values. */
@@ -58,7 +68,9 @@ record CsvDialect(char separator, char quote, int skipped, List<String> names) {
         for (int line = 0; line < rows.size(); line++) {
             List<String> cells = rows.get(line);
             boolean comment = isComment(lines.get(line));
-            if (comment ? cells.size() != width : 2 * cells.size() <= width) {
+            // pandas numbers columns that have no names.
+            boolean numbers = String.join(",", cells).matches(",?0,1,2(,[0-9]{1,2})*");
+            if (numbers || (comment ? cells.size() != width : 2 * cells.size() <= width)) {
                 continue;
             }
             boolean values = cells.stream().anyMatch(cell -> VALUE.matcher(cell).matches());
@@ -71,9 +83,7 @@ record CsvDialect(char separator, char quote, int skipped, List<String> names) {
                 return Optional.of(withHeader.orElse(new CsvDialect(separator, quote, line, Row.numbered(width))));
             }
         }
-        return withHeader.filter(dialect -> separator == ','
-                || dialect.names().size() > 2
-                || !lines.getFirst().contains(","));
+        return withHeader;
     }
 
     private static List<String> withoutEmptyEnd(List<String> names) {
@@ -113,6 +123,8 @@ record CsvDialect(char separator, char quote, int skipped, List<String> names) {
     @Override
     public String toString() {
         return "CSV with " + (separator == '\t' ? "tabs" : "'" + separator + "'")
-                + (names.equals(Row.numbered(names.size())) ? ", no header" : ", header in line " + skipped);
+                + (names.equals(Row.numbered(names.size()))
+                        ? ", no header, from line " + (skipped + 1)
+                        : ", header in line " + skipped);
     }
 }

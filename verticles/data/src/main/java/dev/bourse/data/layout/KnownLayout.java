@@ -106,6 +106,7 @@ record KnownLayout(String name, Pattern sign, String columns, ZoneId zone, Optio
             bare("the usual order", "", "<time>,<clock>,<n>,<n>", "date=1,time=2,price=3,size=4"),
             bare("the usual order", "", "<time>(,<n>){4,}(,<word>)?", OHLC + ",size=6"),
             bare("the usual order", "", "<time>,<n>,<n>(,(b|s|buy|sell)(,.*)?)?", "time=1,price=2,size=3,side=4"),
+            bare("pandas, after an index", "", "0,<time>(,<n>){5}", "time=2,open=3,high=4,low=5,close=6,size=7"),
             bare("the usual order", "", "<time>,<word>,<n>,<n>", "time=1,symbol=2,price=3,size=4"),
             bare("the usual order", "", "<word>,<time>,<n>,<n>", "symbol=1,time=2,price=3,size=4"));
 

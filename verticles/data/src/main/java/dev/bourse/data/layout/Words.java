@@ -130,7 +130,7 @@ final class Words {
         return switch (word(row, role)) {
             case "buy", "b", "bid", "buyer", "1", "true" -> TickFlags.BUY;
             case "sell", "s", "ask", "a", "seller", "-1", "2", "false" -> TickFlags.SELL;
-            case "", "unknown", "none", "n", "-" -> 0;
+            case "", "unknown", "n", "-" -> 0;
             case "0" -> role == Role.MAKER_SIDE ? TickFlags.SELL : 0;
             default -> throw unknown(row, role, "buy and sell");
         };
@@ -172,7 +172,7 @@ final class Words {
 
     private String word(Row row, Role role) {
         int column = layout.column(role);
-        if (!row.has(column)) {
+        if (isNull(row, column)) {
             return "";
         }
         byte[] bytes = row.bytes();

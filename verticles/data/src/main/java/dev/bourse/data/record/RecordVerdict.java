@@ -14,8 +14,6 @@ public enum RecordVerdict {
     BLANK(Kind.NOT_A_TICK, "blank"),
     /** A change or snapshot of an order book. */
     BOOK(Kind.NOT_A_TICK, "book"),
-    /** A best bid and offer. */
-    QUOTE(Kind.NOT_A_TICK, "quote"),
     /** A message about the venue or an instrument, such as a trading status. */
     REFERENCE(Kind.NOT_A_TICK, "reference"),
     /** An execution that the venue marks as not printable, since it is reported elsewhere. */

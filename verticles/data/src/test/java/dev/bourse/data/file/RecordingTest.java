@@ -112,6 +112,20 @@ final class RecordingTest {
                 .containsExactly(AT + " ABC 1029.5 2");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "time,price,size,note/@,1.5,2,a;b;c d e f g",
+                "@;1,5;2,0",
+                "sep=;/'time';'price';'size'/'@';'1.5';'2'",
+                "0,1,2/@,1.5,2",
+                "time price size/@ 1.5 2",
+                "time | price | size | side |/@ | 1.5 | 2 | NaN |"
+            })
+    void theDialectIsFound(String lines) throws IOException {
+        assertThat(read("", lines.replace("@", AT).replace('/', '\n')).ticks).containsExactly(AT + " ABC 1.5 2");
+    }
+
     @Test
     void aFolderOfAllFormatsIsMergedByTime() throws Exception {
         Files.write(folder.resolve("a.csv.gz"), gzip(HEADER + "1741082408,4,1\n"));
