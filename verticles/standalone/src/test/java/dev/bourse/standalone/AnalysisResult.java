@@ -3,6 +3,7 @@ package dev.bourse.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.standalone.analyse.AnalyseCommand;
+import dev.bourse.standalone.analyse.InputReport;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -34,7 +35,7 @@ record AnalysisResult(
         int code = new CommandLine(new AnalyseCommand())
                 .setOut(new PrintWriter(out))
                 .execute(file.toString(), "--out", directory.toString(), "--warm-up", "0");
-        assertThat(code).isZero();
+        assertThat(code).isIn(0, InputReport.ROWS_DROPPED);
         Map<String, List<String>> signals = new TreeMap<>();
         for (String row : rows(directory, "signals.csv")) {
             signals.computeIfAbsent(row.split(",", -1)[1], symbol -> new ArrayList<>())

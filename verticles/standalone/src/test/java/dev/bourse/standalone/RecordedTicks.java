@@ -26,7 +26,7 @@ final class RecordedTicks {
             int symbol = random.nextInt(row < ROWS / 2 ? SYMBOLS / 2 : SYMBOLS);
             prices[symbol] = Math.max(100, prices[symbol] + random.nextInt(-25, 26));
             long time = START + row * 50L - late(row);
-            String price = row % 700 == 0 ? "-1" : decimal(prices[symbol]);
+            String price = row % 700 == 0 ? "x" : decimal(prices[symbol]);
             csv.append(time).append(",NEW").append(symbol).append(',').append(price);
             csv.append(row % 1_400 == 0 ? "" : "," + (1 + random.nextInt(900))).append('\n');
         }

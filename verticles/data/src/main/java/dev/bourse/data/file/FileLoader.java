@@ -35,14 +35,16 @@ final class FileLoader implements AutoCloseable {
     private static final int DATABASE_THREADS = 1;
 
     private final ReadHints hints;
+    private final long mostTicks;
     private final LocalInstruments symbols;
     private final RowLedger ledger;
     private final Consumer<FileTick> sink;
     private @Nullable Connection database;
 
     /** @param symbols numbers the symbols. Its decimals have no meaning */
-    FileLoader(ReadHints hints, LocalInstruments symbols, RowLedger ledger, Consumer<FileTick> sink) {
-        this.hints = hints;
+    FileLoader(FileOptions options, LocalInstruments symbols, RowLedger ledger, Consumer<FileTick> sink) {
+        this.hints = options.hints();
+        this.mostTicks = options.mostTicks();
         this.symbols = symbols;
         this.ledger = ledger;
         this.sink = sink;
@@ -62,6 +64,10 @@ final class FileLoader implements AutoCloseable {
                     String.valueOf(unreadable.getMessage()).lines().findFirst().orElse("");
             throw new IOException(file.name() + ": " + reason, unreadable);
         }
+    }
+
+    private boolean wantsMore() {
+        return ledger.counters().ticks() < mostTicks;
     }
 
     private RowSource rowsOf(SourceFile file) throws SQLException {
@@ -92,7 +98,7 @@ final class FileLoader implements AutoCloseable {
         } catch (InvalidRow invalid) {
             ledger.reject(origin, invalid.verdict(), row.toString(), invalid.detail());
         }
-        return true;
+        return wantsMore();
     }
 
     private List<String> loadRecords(SourceFile file, TickFormat format) throws IOException {
@@ -124,13 +130,13 @@ final class FileLoader implements AutoCloseable {
         return List.of(format.toString(), "times of day of " + date + " (--date) in " + zone + " (--zone)");
     }
 
-    private static void parse(SourceFile file, RecordFormat records, RecordCounters counters, TickSink ticks)
+    private void parse(SourceFile file, RecordFormat records, RecordCounters counters, TickSink ticks)
             throws IOException {
         byte[] buffer = new byte[2 * records.window()];
         try (InputStream input = file.open();
                 Prefetcher<byte[]> parts = new Prefetcher<>(() -> input.readNBytes(records.window()))) {
             int filled = 0;
-            for (boolean end = false; !end; ) {
+            for (boolean end = false; !end && wantsMore(); ) {
                 byte[] part = parts.next();
                 System.arraycopy(part, 0, buffer, filled, part.length);
                 filled += part.length;

@@ -21,8 +21,9 @@ import java.util.function.Function;
  *
  * @param priceDecimals decimals of all prices, empty for those that each instrument needs
  * @param sizeDecimals decimals of all sizes, in the same way
+ * @param mostTicks number of ticks after which the rest of the files is left out
  */
-public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalInt sizeDecimals) {
+public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalInt sizeDecimals, long mostTicks) {
     /** The beginning of the keys of the settings. */
     public static final String PREFIX = "data.file.";
 
@@ -43,7 +44,15 @@ public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalIn
                 choice(settings, "data.file.decimal-mark", ReadHints.DecimalMark.class),
                 CalendarOptions.from(settings).calendar());
         return new FileOptions(
-                hints, decimals(settings, "data.file.price-decimals"), decimals(settings, "data.file.size-decimals"));
+                hints,
+                decimals(settings, "data.file.price-decimals"),
+                decimals(settings, "data.file.size-decimals"),
+                Long.MAX_VALUE);
+    }
+
+    /** These options for a sample from the beginning of the files. */
+    public FileOptions first(long ticks) {
+        return new FileOptions(hints, priceDecimals, sizeDecimals, ticks);
     }
 
     private static OptionalInt decimals(Settings settings, String key) {

@@ -5,13 +5,16 @@ import java.util.List;
 
 /** Receives what a user has to know about the reading of files, on the thread that reads. */
 public interface ReadListener {
+    /** Ignores everything. */
+    ReadListener NONE = new ReadListener() {};
+
     /** A file was understood in this way, or left out for this reason. */
-    void understood(String file, List<String> notes);
+    default void understood(String file, List<String> notes) {}
 
     /**
      * A row was dropped.
      *
      * @param detail the reason in words, empty if the verdict says all
      */
-    void rejected(String file, Rejection rejection, String detail);
+    default void rejected(String file, Rejection rejection, String detail) {}
 }

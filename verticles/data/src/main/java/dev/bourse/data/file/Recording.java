@@ -87,7 +87,7 @@ public final class Recording implements AutoCloseable {
     }
 
     private void load(List<Path> paths, FileOptions options, ReadListener listener) throws IOException {
-        try (FileLoader loader = new FileLoader(options.hints(), numbers, ledger, this::add)) {
+        try (FileLoader loader = new FileLoader(options, numbers, ledger, this::add)) {
             for (Path path : paths) {
                 SourceFile.forEach(path, listener, file -> listener.understood(file.name(), loader.load(file)));
             }

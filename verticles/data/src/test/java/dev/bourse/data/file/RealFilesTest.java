@@ -33,8 +33,8 @@ final class RealFilesTest {
     private long lastTime;
 
     private FeedReport read(Path path) throws Exception {
-        try (Recording ticks =
-                Recording.read(List.of(path), FileOptions.from(Settings.of(Map.of())), instruments, new Reading())) {
+        try (Recording ticks = Recording.read(
+                List.of(path), FileOptions.from(Settings.of(Map.of())), instruments, ReadListener.NONE)) {
             ticks.forEach((instrument, time, price, size, flags) -> {
                 String symbol = instruments.byId(instrument).orElseThrow().symbol();
                 if (TickFlags.isTrade(flags)) {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -63,7 +64,8 @@ public final class AnalyseCommand implements Callable<Integer> {
     @Option(
             names = "--warm-up",
             paramLabel = "ROWS",
-            description = "ticks of a larger file to run first without output, so that the code is compiled (100000)")
+            description =
+                    "ticks of a file above 1 MB to run first without output, so that the code is compiled (100000)")
     private int warmUpRows = 100_000;
 
     /**
@@ -88,24 +90,20 @@ public final class AnalyseCommand implements Callable<Integer> {
 
     private int run(NamedEngines loaded) throws IOException {
         input.checkOutput(directory);
+        double warmUpSeconds = warmUp(loaded);
         long began = System.nanoTime();
         try (InputReport report = new InputReport(directory, commandLine().getOut());
                 Recording recording = input.read(options.settings(), report)) {
             double readSeconds = secondsSince(began);
-            double warmUpSeconds = warmUp(loaded, recording);
             Analysis.Result result;
             try (Analysis analysis = analysis(directory, format, loaded, recording)) {
                 Recording.Cursor ticks = recording.from(0);
-                result = apply(
-                        ticks,
-                        Long.MAX_VALUE,
-                        analysis,
-                        () -> ticks.drop(RecordVerdict.NOT_APPLIED, StateReplay.REFUSAL));
+                result = apply(ticks, analysis, () -> ticks.drop(RecordVerdict.NOT_APPLIED, StateReplay.REFUSAL));
             }
             if (trades) {
                 TradesTable.write(recording, directory, format);
             }
-            double seconds = secondsSince(began) - warmUpSeconds;
+            double seconds = secondsSince(began);
             int code = report.conclude(recording.report());
             print(recording.report(), result, seconds, readSeconds, warmUpSeconds);
             return code;
@@ -113,14 +111,18 @@ public final class AnalyseCommand implements Callable<Integer> {
     }
 
     /** Processes the first ticks without output, so that the code is compiled. Returns the seconds that it took. */
-    private double warmUp(NamedEngines loaded, Recording recording) throws IOException {
+    private double warmUp(NamedEngines loaded) throws IOException {
         long began = System.nanoTime();
-        if (warmUpRows <= 0 || loaded.direct().isEmpty() || recording.report().ticks() <= warmUpRows) {
+        Optional<Recording> sample = warmUpRows <= 0 || loaded.direct().isEmpty()
+                ? Optional.empty()
+                : input.sample(options.settings(), warmUpRows);
+        if (sample.isEmpty()) {
             return 0;
         }
         Path temporary = Files.createTempDirectory("bourse-analyse");
-        try (Analysis analysis = analysis(temporary, TableFormat.CSV, loaded, recording)) {
-            apply(recording.from(0), warmUpRows, analysis, () -> {});
+        try (Recording recording = sample.get();
+                Analysis analysis = analysis(temporary, TableFormat.CSV, loaded, recording)) {
+            apply(recording.from(0), analysis, () -> {});
         } finally {
             for (String name : List.of("bars.csv", "states.csv", "signals.csv")) {
                 Files.deleteIfExists(temporary.resolve(name));
@@ -135,16 +137,15 @@ public final class AnalyseCommand implements Callable<Integer> {
         return new Analysis(into, as, new Partitions(partitions), options, loaded, recording);
     }
 
-    private static Analysis.Result apply(Recording.Cursor ticks, long most, Analysis analysis, Runnable refused)
+    private static Analysis.Result apply(Recording.Cursor ticks, Analysis analysis, Runnable refused)
             throws IOException {
         TickSink sink = (instrument, time, price, size, flags) -> {
             if (!analysis.tick(instrument, time, price, size, flags)) {
                 refused.run();
             }
         };
-        long left = most;
-        while (left > 0 && ticks.next(sink)) {
-            left--;
+        while (ticks.next(sink)) {
+            // The analysis has the tick.
         }
         return analysis.finish();
     }

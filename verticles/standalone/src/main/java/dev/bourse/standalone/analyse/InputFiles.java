@@ -7,10 +7,12 @@ import dev.bourse.data.record.LocalInstruments;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.instrument.Universe;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -18,6 +20,8 @@ import picocli.CommandLine.Parameters;
 
 /** The files of a command, and the options that say how to read them. The options are the settings of the file feed. */
 public final class InputFiles {
+    private static final long LARGE_BYTES = 1_000_000;
+
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
@@ -66,6 +70,25 @@ public final class InputFiles {
      * @throws IOException if a file is damaged or not understood
      */
     public Recording read(Map<String, String> settings, ReadListener listener) throws IOException {
+        return Recording.read(paths, options(settings), new LocalInstruments(Universe.EMPTY, true), listener);
+    }
+
+    /** Reads the first ticks without a report. Empty unless the first file is large and needs no unpacking. */
+    Optional<Recording> sample(Map<String, String> settings, int ticks) throws IOException {
+        Path first = paths.getFirst();
+        if (!Files.isRegularFile(first)
+                || Files.size(first) <= LARGE_BYTES
+                || first.toString().endsWith(".zip")) {
+            return Optional.empty();
+        }
+        return Optional.of(Recording.read(
+                List.of(first),
+                options(settings).first(ticks),
+                new LocalInstruments(Universe.EMPTY, true),
+                ReadListener.NONE));
+    }
+
+    private FileOptions options(Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
         all.keySet().retainAll(Set.of("calendar"));
         put(all, "columns", columns);
@@ -83,7 +106,7 @@ public final class InputFiles {
             throw new IllegalArgumentException(
                     String.join("; ", parsed.faults()).replace(FileOptions.PREFIX, "--"));
         }
-        return Recording.read(paths, options, new LocalInstruments(Universe.EMPTY, true), listener);
+        return options;
     }
 
     /**
