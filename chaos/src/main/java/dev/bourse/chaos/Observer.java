@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,15 +112,23 @@ final class Observer {
         return new Count(count, repeated, stale, gaps, missing);
     }
 
-    /** Asks the owners for the newest state of each symbol, as a row of {@code states.csv}. Blocks. */
-    Map<String, String> newestStates() {
+    /** Asks the owners for the newest state of each symbol, as a row of {@code states.csv}. */
+    Future<Map<String, String>> newestStates() {
+        List<Future<StateBatch>> answers =
+                IntStream.range(0, states.length).mapToObj(this::latest).toList();
+        return Future.all(answers).map(all -> stateRows(all.list()));
+    }
+
+    private Future<StateBatch> latest(int partition) {
+        return node.vertx()
+                .eventBus()
+                .<StateBatch>request(Stage.STATES.query(partition), new JsonObject().put("op", "latest"))
+                .map(answer -> answer.body());
+    }
+
+    private Map<String, String> stateRows(List<StateBatch> batches) {
         Map<String, String> found = new TreeMap<>();
-        for (int partition = 0; partition < states.length; partition++) {
-            StateBatch batch = node.vertx()
-                    .eventBus()
-                    .<StateBatch>request(Stage.STATES.query(partition), new JsonObject().put("op", "latest"))
-                    .await()
-                    .body();
+        for (StateBatch batch : batches) {
             long[] record = new long[batch.layout().stride()];
             List<StateColumns.Column> columns = new StateColumns(batch.layout()).list();
             for (int index = 0; index < batch.size(); index++) {

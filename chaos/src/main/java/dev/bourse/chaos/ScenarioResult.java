@@ -65,6 +65,7 @@ record ScenarioResult(
             String name,
             ExpectedResult expectedResult,
             Observer observer,
+            Map<String, String> states,
             ClusterProcesses processes,
             Map<String, List<Long>> stalls) {
         List<String> faults = new ArrayList<>();
@@ -79,7 +80,7 @@ record ScenarioResult(
         new Await().until(() -> processes.news().faults(processes.pages()).isEmpty(), NEWS_SECONDS);
         faults.addAll(processes.news().faults(processes.pages()));
         compareSignals(expectedResult, observer, faults);
-        compareStates(expectedResult, observer.newestStates(), faults);
+        compareStates(expectedResult, states, faults);
         long[] ticks = compareBars(expectedResult, processes, faults);
         for (String metric : ZERO_METRICS) {
             long count = processes.metric(metric);

@@ -260,7 +260,7 @@ final class ScenarioRun implements AutoCloseable {
     }
 
     /** Waits for all results of the feed and compares them with the expected ones. */
-    ScenarioResult result(String name, ExpectedResult expectedResult) {
+    ScenarioResult result(String name, ExpectedResult expectedResult) throws ExecutionException, InterruptedException {
         long timeoutSeconds = 3L * ticks.seconds() + 90;
         await.until(() -> observer.count().signals() >= expectedResult.signalCount(), timeoutSeconds);
         report("the results of " + ticks.seconds() + " s of ticks arrived " + (Clock.SYSTEM.millis() - feedStart)
@@ -274,14 +274,14 @@ final class ScenarioRun implements AutoCloseable {
         if (missed > 0) {
             report("web processes missed " + missed + " batches of signals that are no longer in the log");
         }
-        return ScenarioResult.of(name, expectedResult, observer, processes, stalls);
+        return ScenarioResult.of(name, expectedResult, observer, get(observer.newestStates()), processes, stalls);
     }
 
     private static <T> T get(Future<T> future) throws ExecutionException, InterruptedException {
         try {
             return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
         } catch (TimeoutException late) {
-            throw new IllegalStateException("the observer did not join the cluster", late);
+            throw new IllegalStateException("the cluster did not answer the observer", late);
         }
     }
 
