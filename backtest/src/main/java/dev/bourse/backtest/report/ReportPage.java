@@ -31,7 +31,7 @@ public final class ReportPage implements BacktestListener {
         body { font: 15px/1.45 system-ui, sans-serif; max-width: 1000px; margin: 2rem auto; padding: 0 1rem }
         h1 { margin-bottom: 0 } h2 { font-size: 1.05rem; margin: 1.8rem 0 .3rem }
         p, dt, th, small { color: var(--dim); font-weight: normal; font-size: .85rem }
-        dl { display: grid; grid-template-columns: repeat(auto-fill, minmax(150px, 1fr)); gap: .8rem }
+        dl { display: grid; grid-template-columns: repeat(auto-fill, minmax(170px, 1fr)); gap: .8rem }
         dl div { border-top: 1px solid var(--rule); padding-top: .3rem }
         dd { margin: 0; overflow-wrap: anywhere } .measures dd { font-size: 1.1rem; font-weight: 600 }
         table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums }

@@ -18,6 +18,7 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.InetAddress;
@@ -25,6 +26,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -77,6 +80,22 @@ class RestIT {
                 .isEqualTo(books);
         assertThat(valid("venueBooks", get("/v1/analysis/books/S00006")).getJsonArray("books"))
                 .isEmpty();
+    }
+
+    @Test
+    void aProgramGetsTheStatesOfAPatternByWebSocket() throws Exception {
+        BlockingQueue<String> messages = new LinkedBlockingQueue<>();
+        WebSocketClient client = CALLER.createWebSocketClient();
+        client.connect(WEB.port(), "localhost", "/v1/analysis/stream")
+                .compose(socket -> socket.textMessageHandler(messages::add)
+                        .writeTextMessage(JsonObject.of("type", "subscribe", "channel", "states", "symbol", "S0499?")
+                                .encode()))
+                .await(20, TimeUnit.SECONDS);
+
+        assertThat(messages.poll(20, TimeUnit.SECONDS)).contains("{\"instruments\":10}");
+        CLUSTER.publish(4_990, 1_000, 10_100);
+        assertThat(messages.poll(20, TimeUnit.SECONDS)).contains("\"states\":[{\"symbol\":\"S0499");
+        client.close().await(20, TimeUnit.SECONDS);
     }
 
     @Test
