@@ -13,6 +13,10 @@
   <artifactId>bourse-shared</artifactId>
   <name>Bourse shared</name>
 
+  <properties>
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.vertx</groupId>

@@ -15,6 +15,7 @@
 
   <properties>
     <main.class>dev.bourse.standalone.StandaloneApplication</main.class>
+    <forkCount>3</forkCount>
   </properties>
 
   <dependencies>

@@ -15,6 +15,7 @@
 
   <properties>
     <main.class>dev.bourse.exchange.ExchangeApplication</main.class>
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

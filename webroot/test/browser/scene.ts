@@ -50,7 +50,8 @@ export class Scene {
 
   /** Opens a page in a new profile. `prepare` runs before the scripts of the page. */
   async open(options: BrowserContextOptions = WIDE, path = '', prepare?: () => void): Promise<Page> {
-    const context = await this.browser.newContext(options);
+    // Without a graphics card, animations take most of the time of a test.
+    const context = await this.browser.newContext({ reducedMotion: 'reduce', ...options });
     const page = await context.newPage();
     if (prepare !== undefined) {
       await page.addInitScript(prepare);

@@ -2,6 +2,7 @@ package dev.bourse.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.shared.process.FreePorts;
 import dev.bourse.shared.process.JavaCommand;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class StartAllIT {
     @TempDir
     private Path folder;
 
-    private final int port = 20_000 + ThreadLocalRandom.current().nextInt(20_000);
+    private final int port = FreePorts.firstOf(1) + 1;
 
     @Test
     void processesAreRestartedAndEndWithTheSupervisor() throws Exception {
@@ -99,8 +99,8 @@ class StartAllIT {
                 "--redis.folder=" + folder.resolve("redis"),
                 "--management.port=" + port,
                 "--cluster.name=test-" + UUID.randomUUID(),
-                "--cluster.port=" + (port + 100),
-                "--cluster.members=127.0.0.1:" + (port + 100) + ",127.0.0.1:" + (port + 101),
+                "--cluster.port=" + (port + 24),
+                "--cluster.members=127.0.0.1:" + (port + 24) + ",127.0.0.1:" + (port + 25),
                 "--data.instruments=100");
     }
 
