@@ -123,10 +123,11 @@ public final class ProcessConfiguration {
 
     /** Closes the connections. */
     public Future<Void> close() {
-        return messages.map(RedisLink::close)
+        // A promise of its own, because a future of a closed event loop never completes.
+        return Future.future(closed -> messages.map(RedisLink::close)
                 .orElse(Future.succeededFuture())
                 .eventually(redis::close)
-                .eventually(vertx::close);
+                .onComplete(disconnected -> vertx.close().onComplete(closed)));
     }
 
     private static Future<?> subscribe(RedisConnection connection) {
