@@ -2,6 +2,7 @@ package dev.bourse.standalone.supervise;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -88,7 +89,11 @@ final class Supervisor {
 
     /** Starts further processes, at most one for each processor at the same time. */
     private void startMore() {
-        for (SupervisedProcess child : children) {
+        // The history starts first, because the logs do not keep ticks for it.
+        List<SupervisedProcess> ordered = children.stream()
+                .sorted(Comparator.comparing(child -> !child.member().group().equals(ClusterPlan.HISTORY)))
+                .toList();
+        for (SupervisedProcess child : ordered) {
             long starting =
                     children.stream().filter(SupervisedProcess::isStarting).count();
             boolean alone = children.stream().noneMatch(SupervisedProcess::hasJoined);
