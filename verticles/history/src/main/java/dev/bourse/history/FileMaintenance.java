@@ -33,7 +33,7 @@ final class FileMaintenance {
         this.options = options;
         this.clock = clock;
         this.conversions = telemetry.counter("history.conversions", "Text files converted to Parquet");
-        this.failures = TableWriter.failures(telemetry);
+        this.failures = TableRecorder.failures(telemetry);
         telemetry.gauge("history.parquet.bytes", "Bytes written to Parquet files since the start", files::bytes);
     }
 

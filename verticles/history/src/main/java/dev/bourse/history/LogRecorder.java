@@ -51,7 +51,7 @@ final class LogRecorder {
     private final Context context;
     private final Stage stage;
     private final ReplayLog log;
-    private final TableWriter table;
+    private final TableRecorder table;
     private final Counter lost;
     private final RowBuilder rows = new RowBuilder();
     private final BatchRows batches = new BatchRows(rows);
@@ -77,7 +77,7 @@ final class LogRecorder {
             Node node,
             Stage stage,
             ReplayLog log,
-            TableWriter table,
+            TableRecorder table,
             Counter lost,
             long created,
             RecordedDays recorded) {

@@ -19,15 +19,15 @@ import org.agrona.CloseHelper;
 final class MarketRecorder extends ModelHost<RecordedMarket> {
     private static final String NAME = "history";
 
-    private final TableWriter trades;
-    private final TableWriter books;
+    private final TableRecorder trades;
+    private final TableRecorder books;
     private volatile long recordedUntil;
 
     MarketRecorder(
             FollowedOutputs.Source outputs,
             SnapshotOptions snapshots,
-            TableWriter trades,
-            TableWriter books,
+            TableRecorder trades,
+            TableRecorder books,
             Clock clock) {
         super(outputs, new ModelSnapshots(NAME, RecordedMarket.LAYOUT, snapshots), RecordedMarket::new, clock, 1);
         this.trades = trades;
@@ -62,7 +62,7 @@ final class MarketRecorder extends ModelHost<RecordedMarket> {
         recordedUntil = market.time();
     }
 
-    private static void write(RowBuilder rows, TableWriter to, OutputPosition position) {
+    private static void write(RowBuilder rows, TableRecorder to, OutputPosition position) {
         if (rows.rows() > 0) {
             try {
                 to.write(rows, position.toString());

@@ -111,9 +111,9 @@ final class Recorders {
         logs.add(recorder);
     }
 
-    private TableWriter writer(HistoryTable table) {
+    private TableRecorder writer(HistoryTable table) {
         try {
-            return new TableWriter(history, table, options.flush(), node.telemetry());
+            return new TableRecorder(history, table, options.flush(), node.telemetry());
         } catch (IOException unusable) {
             throw new StartFailure("history.folder: " + unusable.getMessage(), unusable);
         }

@@ -5,6 +5,7 @@ import dev.bourse.data.file.ReadListener;
 import dev.bourse.data.file.Recording;
 import dev.bourse.data.file.ReplayPace;
 import dev.bourse.data.record.FeedReport;
+import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.Rejection;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.shared.config.Settings;
@@ -14,10 +15,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -165,6 +168,7 @@ public final class FileFeed implements Feed {
     }
 
     private void read(FeedContext active) {
+        Set<RecordVerdict> explained = EnumSet.noneOf(RecordVerdict.class);
         ReadListener listener = new ReadListener() {
             @Override
             public void understood(String file, List<String> notes) {
@@ -174,6 +178,9 @@ public final class FileFeed implements Feed {
             @Override
             public void rejected(String file, Rejection rejection, String detail) {
                 active.rejections().rejected(rejection);
+                if (!detail.isEmpty() && explained.add(rejection.verdict())) {
+                    LOG.warn("{}: record {} rejected: {}", file, rejection.number(), asSettings(detail));
+                }
             }
         };
         try {

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  * Appends the rows of one table and begins a new file at each flush, so that the others can be converted. If the disk
  * fails, the rows stay with the caller, who tries again later. Used by one thread.
  */
-final class TableWriter implements Closeable {
-    private static final Logger LOG = LoggerFactory.getLogger(TableWriter.class);
+final class TableRecorder implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(TableRecorder.class);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final HistoryTable table;
@@ -29,7 +29,7 @@ final class TableWriter implements Closeable {
     private long flushedAt = System.nanoTime();
     private long retryAt = System.nanoTime();
 
-    TableWriter(HistoryFolder history, HistoryTable table, Duration flush, Telemetry telemetry) throws IOException {
+    TableRecorder(HistoryFolder history, HistoryTable table, Duration flush, Telemetry telemetry) throws IOException {
         this.table = table;
         this.journal = Journal.open(history, table);
         this.flushNanos = flush.toNanos();
