@@ -19,6 +19,7 @@ public final class LocalSettings {
             "cluster.members",
             "cluster.name",
             "cluster.port",
+            "exchange.archive",
             "exchange.node",
             "node.name",
             "node.supervised");

@@ -62,6 +62,15 @@ class LiveSettingsTest {
     }
 
     @Test
+    void settingsThatRunProgramsAreNotTakenFromTheConfiguration() {
+        assertThat(LocalSettings.refusal("exchange.archive", "rclone copyto %p backup:%f"))
+                .isPresent();
+        assertThat(LocalSettings.refusal("classification.python", "/bin/sh")).isPresent();
+        assertThat(LocalSettings.refusal("classification.python-engines", "true"))
+                .isPresent();
+    }
+
+    @Test
     void secretsAndAddressesAreNotTakenFromTheConfiguration() {
         assertThat(LocalSettings.refusal("management.token", "0123456789abcdef"))
                 .hasValueSatisfying(reason -> assertThat(reason).startsWith("is or has a secret"));
