@@ -46,7 +46,8 @@ final class CandleQueries {
         this.database = database;
         this.limits = new QueryLimits(limits.time(), limits.megabytes(), limits.threads(), MAX_MINUTES);
         this.calendar = calendar;
-        this.answers = new RecentAnswers<>(clock);
+        this.answers =
+                new RecentAnswers<>(clock, answer -> answer.getJsonArray("bars").size());
         this.consumer = vertx.eventBus().consumer(CandleRequest.ADDRESS, this::answer);
     }
 

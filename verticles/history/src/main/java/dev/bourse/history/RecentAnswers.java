@@ -3,11 +3,15 @@ package dev.bourse.history;
 import dev.bourse.shared.time.Clock;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 
 /** Uses the answer to a question again for some seconds, because programs often repeat it. Used on one context. */
 final class RecentAnswers<Q, A> {
+    /** Rows of all answers together. A candle takes about a kilobyte, and anybody can ask for thousands. */
+    static final int MAX_ROWS = 50_000;
+
     private static final int MAX_ANSWERS = 1_000;
     private static final long VALID_MILLIS = 10_000;
 
@@ -15,21 +19,17 @@ final class RecentAnswers<Q, A> {
     private static final int MAX_OPEN = 8;
 
     private final Clock clock;
-    private final Map<Q, Answer<A>> answers = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Q, Answer<A>> eldest) {
-            return size() > MAX_ANSWERS;
-        }
-    };
+    private final ToIntFunction<A> rows;
+    private final SequencedMap<Q, Answer<A>> answers = new LinkedHashMap<>();
 
     private int open;
 
     private record Answer<A>(long millis, Future<A> value) {}
 
-    RecentAnswers(Clock clock) {
+    /** @param rows counts the rows of an answer */
+    RecentAnswers(Clock clock, ToIntFunction<A> rows) {
         this.clock = clock;
+        this.rows = rows;
     }
 
     /** The answer to a question. It is asked if there is no recent answer, or if the last one failed. */
@@ -42,9 +42,24 @@ final class RecentAnswers<Q, A> {
             }
             open++;
             answers.remove(question);
-            known = new Answer<>(now, ask.get().onComplete(answered -> open--));
+            known = new Answer<>(now, ask.get());
             answers.put(question, known);
+            known.value().onComplete(answered -> {
+                open--;
+                forgetOldest();
+            });
         }
         return known.value();
+    }
+
+    private void forgetOldest() {
+        int kept = answers.values().stream().mapToInt(this::rowsOf).sum();
+        while (kept > MAX_ROWS || answers.size() > MAX_ANSWERS) {
+            kept -= rowsOf(answers.sequencedValues().removeFirst());
+        }
+    }
+
+    private int rowsOf(Answer<A> answer) {
+        return answer.value().succeeded() ? rows.applyAsInt(answer.value().result()) : 0;
     }
 }

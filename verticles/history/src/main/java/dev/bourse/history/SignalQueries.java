@@ -35,7 +35,8 @@ final class SignalQueries {
         this.node = node;
         this.database = database;
         this.limits = limits;
-        this.answers = new RecentAnswers<>(node.clock());
+        this.answers =
+                new RecentAnswers<>(node.clock(), batch -> batch.signals().size());
         this.consumer = node.vertx().eventBus().consumer(SignalRequest.ADDRESS, this::answer);
     }
 

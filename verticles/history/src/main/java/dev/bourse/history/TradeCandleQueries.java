@@ -28,7 +28,7 @@ final class TradeCandleQueries {
             TradingCalendar calendar,
             LongSupplier recordedUntil) {
         TradeCandles candles = new TradeCandles(database, limits, calendar);
-        RecentAnswers<TradeCandleRequest, List<TradeCandle>> answers = new RecentAnswers<>(node.clock());
+        RecentAnswers<TradeCandleRequest, List<TradeCandle>> answers = new RecentAnswers<>(node.clock(), List::size);
         consumer = node.vertx().eventBus().consumer(TradeCandleRequest.ADDRESS, message -> {
             TradeCandleRequest request = TradeCandleRequest.of(message.body());
             if (request.to() > recordedUntil.getAsLong()) {
