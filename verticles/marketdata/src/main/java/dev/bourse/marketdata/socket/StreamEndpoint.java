@@ -13,6 +13,7 @@ import dev.bourse.shared.http.limit.TokenBuckets;
 import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
 import dev.bourse.shared.http.socket.SocketServer;
+import dev.bourse.shared.http.socket.SubscriptionLimit;
 import dev.bourse.shared.http.socket.WebSocketConnection;
 import dev.bourse.shared.instrument.SymbolPattern;
 import dev.bourse.shared.time.Clock;
@@ -28,7 +29,7 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
     private final InstrumentLookup lookup;
     private final Entitlements entitlements;
     private final Clock clock;
-    private final int maxSubscriptions;
+    private final SubscriptionLimit subscriptions;
     private final int maxMessages;
 
     /** A client with its subscriptions and its rights. */
@@ -68,7 +69,7 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
         this.lookup = lookup;
         this.entitlements = entitlements;
         this.clock = clock;
-        this.maxSubscriptions = maxSubscriptions;
+        this.subscriptions = new SubscriptionLimit(maxSubscriptions);
         this.maxMessages = maxMessages;
     }
 
@@ -136,10 +137,7 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
         if (subscription instanceof Subscription.Book book) {
             client.grant.get().check(book.depth());
         }
-        if (client.session.subscriptions() >= maxSubscriptions) {
-            throw Problem.of(
-                    ErrorCode.TOO_MANY_SUBSCRIPTIONS, "At most " + maxSubscriptions + " subscriptions are allowed");
-        }
+        subscriptions.check(client.session.subscriptions(), pattern);
         client.session.subscribe(pattern, subscription);
     }
 

@@ -48,9 +48,9 @@ public final class ClientSession {
         this.messageCache = messageCache;
     }
 
-    /** The number of subscriptions. A pattern counts once. */
-    public int subscriptions() {
-        return requests.size();
+    /** The pattern of each subscription. */
+    public List<SymbolPattern> subscriptions() {
+        return requests.keySet().stream().map(Request::pattern).toList();
     }
 
     /** The depth of the deepest book subscription, 0 if there is none. */

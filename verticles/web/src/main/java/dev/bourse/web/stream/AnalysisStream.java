@@ -6,9 +6,8 @@ import dev.bourse.shared.http.Contract;
 import dev.bourse.shared.http.Reply;
 import dev.bourse.shared.http.limit.TokenBucket;
 import dev.bourse.shared.http.limit.TokenBuckets;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
 import dev.bourse.shared.http.socket.SocketServer;
+import dev.bourse.shared.http.socket.SubscriptionLimit;
 import dev.bourse.shared.instrument.SymbolPattern;
 import dev.bourse.shared.telemetry.Counter;
 import dev.bourse.shared.telemetry.Telemetry;
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves {@code /v1/analysis/stream}. Used on the clients' context, because it reads the market view. */
 public final class AnalysisStream implements SocketServer.Service<AnalysisStream.Client> {
-    private static final int MAX_SUBSCRIPTIONS = 200;
+    private static final SubscriptionLimit SUBSCRIPTIONS = new SubscriptionLimit(200);
     private static final int MAX_UNREAD = 1 << 19;
     private static final int STATES_OF_A_CLIENT = 1_000;
     /** Limits the work of a round, so that programs cannot stop the page. */
@@ -89,7 +88,8 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
         Subscriber subscriber = new Subscriber(connection, market, signals);
         subscribers.add(subscriber);
         return new Client(
-                subscriber, new TokenBucket(limits.messages(), limits.messages() + MAX_SUBSCRIPTIONS, clock.nanos()));
+                subscriber,
+                new TokenBucket(limits.messages(), limits.messages() + SUBSCRIPTIONS.most(), clock.nanos()));
     }
 
     /** Sends the new signals of the log. */
@@ -126,11 +126,9 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
         SymbolPattern pattern = new SymbolPattern(message.required("symbol"));
         if (type.equals("unsubscribe")) {
             client.subscriber().unsubscribe(channel, pattern);
-        } else if (client.subscriber().subscriptions() < MAX_SUBSCRIPTIONS) {
-            client.subscriber().subscribe(channel, pattern);
         } else {
-            throw Problem.of(
-                    ErrorCode.TOO_MANY_SUBSCRIPTIONS, "At most " + MAX_SUBSCRIPTIONS + " subscriptions are allowed");
+            SUBSCRIPTIONS.check(client.subscriber().subscriptions(), pattern);
+            client.subscriber().subscribe(channel, pattern);
         }
         InstrumentTable instruments = market.instruments();
         long matches = IntStream.range(0, instruments.size())

@@ -31,7 +31,7 @@ final class Subscriber {
     private final ClientConnection connection;
     private final MarketView market;
     private final SignalLog signals;
-    private final Map<Channel, Set<SymbolPattern>> patterns = new EnumMap<>(Channel.class);
+    private final Map<Channel, PatternSet> patterns = new EnumMap<>(Channel.class);
     /** The instruments whose states it wants. The first one has waited longest for its turn. */
     private final Deque<Followed> followed = new ArrayDeque<>();
 
@@ -58,8 +58,8 @@ final class Subscriber {
         this.signals = signals;
     }
 
-    int subscriptions() {
-        return patterns.values().stream().mapToInt(Set::size).sum();
+    List<SymbolPattern> subscriptions() {
+        return patterns.values().stream().flatMap(PatternSet::stream).toList();
     }
 
     void subscribe(Channel channel, SymbolPattern pattern) {
@@ -150,16 +150,11 @@ final class Subscriber {
     }
 
     private boolean wants(Channel channel, String symbol) {
-        for (SymbolPattern pattern : patterns(channel)) {
-            if (pattern.matches(symbol)) {
-                return true;
-            }
-        }
-        return false;
+        return patterns(channel).matches(symbol);
     }
 
-    private Set<SymbolPattern> patterns(Channel channel) {
-        return patterns.computeIfAbsent(channel, none -> new LinkedHashSet<>());
+    private PatternSet patterns(Channel channel) {
+        return patterns.computeIfAbsent(channel, none -> new PatternSet());
     }
 
     private void add(Channel channel, List<String> items, String item) {

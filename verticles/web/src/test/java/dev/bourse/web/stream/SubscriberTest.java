@@ -46,6 +46,18 @@ class SubscriberTest implements ClientConnection {
     }
 
     @Test
+    void aPlainSymbolSelectsItsInstrumentUntilItIsTakenBack() {
+        list(3);
+        subscriber.subscribe(Channel.STATES, new SymbolPattern("S00001"));
+        tick(1, 0, 1, 2);
+        assertThat(round(10)).containsExactly("S00001 1");
+
+        subscriber.unsubscribe(Channel.STATES, new SymbolPattern("S00001"));
+        tick(2, 0, 1, 2);
+        assertThat(round(10)).isEmpty();
+    }
+
+    @Test
     void aSlowClientGetsTheNewestStateOfEachInstrumentInTurn() {
         list(3);
         subscriber.subscribe(Channel.STATES, new SymbolPattern("*"));
