@@ -24,7 +24,8 @@ final class RecentAnswers<Q, A> {
 
     private int open;
 
-    private record Answer<A>(long millis, Future<A> value) {}
+    /** @param rows 0 until the value has arrived */
+    private record Answer<A>(long millis, Future<A> value, int rows) {}
 
     /** @param rows counts the rows of an answer */
     RecentAnswers(Clock clock, ToIntFunction<A> rows) {
@@ -42,24 +43,23 @@ final class RecentAnswers<Q, A> {
             }
             open++;
             answers.remove(question);
-            known = new Answer<>(now, ask.get());
-            answers.put(question, known);
-            known.value().onComplete(answered -> {
-                open--;
-                forgetOldest();
-            });
+            Answer<A> asked = new Answer<>(now, ask.get(), 0);
+            answers.put(question, asked);
+            return asked.value()
+                    .onSuccess(value ->
+                            answers.replace(question, asked, new Answer<>(now, asked.value(), rows.applyAsInt(value))))
+                    .onComplete(answered -> {
+                        open--;
+                        forgetOldest();
+                    });
         }
         return known.value();
     }
 
     private void forgetOldest() {
-        int kept = answers.values().stream().mapToInt(this::rowsOf).sum();
+        int kept = answers.values().stream().mapToInt(Answer::rows).sum();
         while (kept > MAX_ROWS || answers.size() > MAX_ANSWERS) {
-            kept -= rowsOf(answers.sequencedValues().removeFirst());
+            kept -= answers.sequencedValues().removeFirst().rows();
         }
-    }
-
-    private int rowsOf(Answer<A> answer) {
-        return answer.value().succeeded() ? rows.applyAsInt(answer.value().result()) : 0;
     }
 }
