@@ -38,6 +38,9 @@ final class SimulatedVenue {
     /** A lot is worth at least 10^-10 of the cash. So the largest order of a book is worth 100 times the cash. */
     private static final int LOT_DECIMALS = 10;
 
+    /** A trade outside a quote that is older than this shows a gap in the recorded quotes. */
+    private static final long STALE_MILLIS = 60_000;
+
     private final Instrument instrument;
     private final BacktestTerms terms;
     private final Consumer<Fill> fills;
@@ -48,6 +51,7 @@ final class SimulatedVenue {
     private Offer ask = Offer.none();
     private Offer matching = Offer.none();
     private boolean quoted;
+    private long quotedAt;
     private long lot;
     private long orders;
     private long now;
@@ -157,6 +161,7 @@ final class SimulatedVenue {
             ask = changed(ask, offer);
         }
         quoted = true;
+        quotedAt = time;
         now = time;
         if ((flags & TickFlags.ASK_FOLLOWS) == 0 && !open.isEmpty()) {
             offer(bid, Side.BUY, bid.price, TimeInForce.IOC);
@@ -171,6 +176,9 @@ final class SimulatedVenue {
 
     /** A resting order is last in its queue, so only a trade beyond its limit fills it. */
     void trade(long time, long price, long size) {
+        if (time - quotedAt > STALE_MILLIS && (price < bid.price || price > ask.price)) {
+            quoted = false;
+        }
         if (open.isEmpty()) {
             return;
         }

@@ -65,6 +65,16 @@ class BacktestTest implements BacktestListener {
     }
 
     @Test
+    void anOldQuoteThatTradesHaveLeftBehindFillsNothing() {
+        quote(0, 49_00, 50_00);
+        trade(61_000, 100_00, 50);
+        send(new Target(TEN));
+        trade(62_000, 101_00, 50);
+
+        assertThat(fills).containsExactly("62000: 10 at 101.00, fee 1.01");
+    }
+
+    @Test
     void aLimitOrderRestsUntilTheMarketPassesItAndTradesUntilItsCancelArrives() {
         quote(0, 99_00, 101_00);
         send(new LimitOrder(TEN, new BigDecimal("99.009")));

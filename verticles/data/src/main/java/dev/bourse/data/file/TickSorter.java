@@ -1,6 +1,7 @@
 package dev.bourse.data.file;
 
 import dev.bourse.data.layout.FileTick;
+import dev.bourse.shared.message.TickFlags;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -13,7 +14,7 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts ticks by time, id and origin, with bounded memory. It sorts a run of ticks at a time, and appends it to a
+ * Sorts ticks by time, rank and origin, with bounded memory. It sorts a run of ticks at a time, and appends it to a
  * temporary file as differences from tick to tick. A reader merges the runs. One thread adds the ticks. After
  * {@link #finish}, any number of threads can read.
  */
@@ -117,8 +118,13 @@ final class TickSorter implements AutoCloseable {
         if (one[at + NANOS] != other[otherAt + NANOS]) {
             return Long.compare(one[at + NANOS], other[otherAt + NANOS]);
         }
-        int byId = Long.compare(Math.max(0, one[at + ID]), Math.max(0, other[otherAt + ID]));
-        return byId != 0 ? byId : Long.compare(one[at + ORIGIN], other[otherAt + ORIGIN]);
+        int byRank = Long.compare(rank(one, at), rank(other, otherAt));
+        return byRank != 0 ? byRank : Long.compare(one[at + ORIGIN], other[otherAt + ORIGIN]);
+    }
+
+    /** Within one moment, splits come first. Other ticks follow their ids. */
+    private static long rank(long[] fields, int at) {
+        return TickFlags.kind((char) fields[at + REST]) == TickFlags.SPLIT ? -1 : Math.max(0, fields[at + ID]);
     }
 
     private void spill(RandomAccessFile out) throws IOException {

@@ -36,6 +36,12 @@ final class DateText {
         return YEAR_LAST.matcher(text).lookingAt();
     }
 
+    /** Whether the text has the form of a date, without a time. */
+    static boolean isDate(String text) {
+        return Stream.concat(CLEAR_FORMS.stream(), Stream.of(YEAR_LAST))
+                .anyMatch(form -> form.matcher(text).matches());
+    }
+
     /** The order, if the text needs one and only one is possible. */
     static Optional<DateOrder> orderOf(String text) {
         Matcher date = YEAR_LAST.matcher(text);

@@ -7,6 +7,9 @@ public final class FileTick {
     /** The id of a tick that has none. */
     public static final long NO_ID = 0;
 
+    /** Stands for no id, and puts a tick after all others of its time. */
+    static final long LAST = Long.MAX_VALUE;
+
     /** Nanoseconds of a millisecond. */
     public static final long MILLI = 1_000_000;
 
@@ -19,7 +22,10 @@ public final class FileTick {
     /** Nanoseconds since 1970. */
     public long nanos;
 
-    /** Above 0 and in their order for ids that are numbers. Below 0 for the hash of any other id. */
+    /**
+     * Above 0 and in their order for ids that are numbers. Below 0 for the hash of any other id. The id of a quote only
+     * gives it its place among the trades.
+     */
     public long id;
 
     /** The file and the row, in the order that ticks of the same time have. */

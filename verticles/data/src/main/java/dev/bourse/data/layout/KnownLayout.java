@@ -52,6 +52,8 @@ record KnownLayout(String name, Pattern sign, String columns, ZoneId zone, Optio
                                     "low=low",
                                     "close=close")
                             .collect(Collectors.joining(NANO + ",", "", NANO))),
+            of("NYSE Daily TAQ", ".*\\|Time,Exchange,Symbol,Sale Condition,.*", "")
+                    .in(NEW_YORK),
             named("NYSE TAQ", "TIME_M SYM_ROOT", "time=TIME_M").in(NEW_YORK),
             bare(
                             "LEAN equity trades",

@@ -53,7 +53,9 @@ final class Layout {
         }
         takeByName(Role.SYMBOL, first.hasNames() ? List.of() : List.of("symbol"));
         Role.parseColumns(known.columns()).forEach(this::assign);
+        boolean priceIsNamed = has(Role.PRICE);
         takeUsualNames(first);
+        chooseKind(!priceIsNamed && isBar(first));
         book = given.isEmpty() && plainNames.stream().anyMatch(OF_BOOKS::contains);
         check(first, given.isEmpty());
     }
@@ -135,6 +137,11 @@ final class Layout {
         if (isTurnover(first, plainNames.indexOf("amount"))) {
             takeByName(Role.SIZE, List.of("size", "quantity", "qty", "volume", "vol"));
         }
+        if (!has(Role.TIME)
+                && plainNames.contains("time")
+                && DateText.isDate(first.text(plainNames.indexOf("timestamp")))) {
+            takeByName(Role.DATE, List.of("timestamp"));
+        }
         for (Role role : Role.values()) {
             takeByName(role, role.usualNames());
         }
@@ -153,6 +160,22 @@ final class Layout {
         }
         // pandas writes its index without a name.
         takeByName(Role.TIME, List.of("localtimestamp", Row.RECEIVED, "indexlevel0", "index", ""));
+    }
+
+    /** Whether a price beside open, high and low ends a bar. In a ticker, these three are those of the day so far. */
+    private boolean isBar(Row first) {
+        String time = first.text(column(Role.TIME));
+        return Stream.of(Role.PRICE, Role.OPEN, Role.HIGH, Role.LOW).allMatch(this::has)
+                && (DateText.isDate(time)
+                        || (!has(Role.BID)
+                                && column(Role.PRICE) == column(Role.LOW) + 1
+                                && time.matches("(.*[ T])?\\d+:\\d\\d(:00(\\.0+)?)?")));
+    }
+
+    private void chooseKind(boolean priceEndsBar) {
+        if (priceEndsBar) {
+            move(Role.PRICE, Role.CLOSE);
+        }
         if (has(Role.PRICE) || (has(Role.BID) && !has(Role.OPEN))) {
             OF_BARS.forEach(role -> columns[role.ordinal()] = NONE);
         }
@@ -206,8 +229,10 @@ final class Layout {
     /** The kind of the rows and their columns, in the form of {@code --columns}. */
     @Override
     public String toString() {
-        String kind =
-                has(Role.CLOSE) ? "bars" : !has(Role.PRICE) ? "quotes" : has(Role.BID) ? "trades and quotes" : "trades";
+        String withoutPrice = has(Role.BID) || has(Role.ASK) ? "quotes" : "splits";
+        String kind = has(Role.CLOSE)
+                ? "bars"
+                : !has(Role.PRICE) ? withoutPrice : has(Role.BID) ? "trades and quotes" : "trades";
         String used = Arrays.stream(Role.values())
                 .filter(this::has)
                 .map(role -> role + "=" + (name(role).isEmpty() ? column(role) + 1 : name(role))

@@ -14,7 +14,8 @@ final class NumberText {
             Pattern.compile("[-+]?(\\d*|[1-9]\\d{0,2}(,\\d{2,3})*,\\d{3})(\\.\\d*)?([eE][-+]?\\d+)?");
     private static final Pattern WITH_COMMA =
             Pattern.compile("[-+]?(\\d*|[1-9]\\d{0,2}(\\.\\d{3})+)(,\\d*)?([eE][-+]?\\d+)?");
-    private static final Pattern DECORATION = Pattern.compile("\\p{Sc}\\h?|\\h\\p{Sc}|(?<=\\d)['\\h](?=\\d{3}(?!\\d))");
+    private static final Pattern DECORATION =
+            Pattern.compile("(?<![\\d.,])\\p{Sc}\\h?|\\h?\\p{Sc}$|(?<=\\d)['\\h](?=\\d{3}(?!\\d))");
 
     private final Optional<DecimalMark> mark;
     private final boolean comma;
@@ -28,7 +29,7 @@ final class NumberText {
 
     /** The decimal mark, if the text is a number with only one of them. */
     static Optional<DecimalMark> markOf(String text) {
-        String bare = DECORATION.matcher(text).replaceAll("");
+        String bare = bare(text);
         boolean point = WITH_POINT.matcher(bare).matches();
         return point == WITH_COMMA.matcher(bare).matches()
                 ? Optional.empty()
@@ -60,8 +61,16 @@ final class NumberText {
         return units;
     }
 
-    private long decorated(String text) {
+    /** Without the currency, and with an exponent for the letter of 1.2M. */
+    private static String bare(String text) {
         String bare = DECORATION.matcher(text).replaceAll("");
+        int last = bare.length() - 1;
+        int thousands = last < 1 ? 0 : "KMB".indexOf(bare.charAt(last)) + 1;
+        return thousands == 0 ? bare : bare.substring(0, last) + "e" + 3 * thousands;
+    }
+
+    private long decorated(String text) {
+        String bare = bare(text);
         if (!(comma ? WITH_COMMA : WITH_POINT).matcher(bare).matches()) {
             return Digits.NOT_A_NUMBER;
         }

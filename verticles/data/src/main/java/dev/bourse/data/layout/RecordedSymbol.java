@@ -38,6 +38,8 @@ public final class RecordedSymbol {
     private boolean hasTrades;
     private boolean mayRepeat;
     private long lastId;
+    private long lastNanos;
+    private long lastOrigin;
     private @Nullable Instrument instrument;
     private int priceDecimals;
     private int sizeDecimals;
@@ -48,12 +50,9 @@ public final class RecordedSymbol {
         this.symbol = symbol;
     }
 
-    /** Takes note of a tick. */
+    /** Takes note of a tick. It can get an id for sorting. */
     public void add(FileTick tick) {
-        if (tick.id != FileTick.NO_ID) {
-            mayRepeat |= tick.id <= lastId;
-            lastId = tick.id;
-        }
+        place(tick);
         hasTrades |= TickFlags.isTrade(tick.flags);
         if (isCancelById(tick)) {
             cancels.computeIfAbsent(tick.id, id -> new TreeMap<>()).put(tick.nanos, -1L);
@@ -63,6 +62,23 @@ public final class RecordedSymbol {
         } else {
             prices.add(tick.price, tick.priceDecimals);
             sizes.add(tick.size, tick.sizeDecimals);
+        }
+    }
+
+    /** A quote stays after a trade of the same time. A cancel goes last, unless it stays after such a trade anyway. */
+    private void place(FileTick tick) {
+        boolean followsTrade = tick.nanos == lastNanos && tick.origin > lastOrigin;
+        if (TickFlags.isQuote(tick.flags)) {
+            tick.id = tick.id == FileTick.NO_ID && followsTrade ? lastId : tick.id;
+        } else if (tick.id != FileTick.NO_ID) {
+            mayRepeat |= tick.id <= lastId;
+            lastId = tick.id;
+        } else if (TickFlags.kind(tick.flags) == TickFlags.CANCEL && (!followsTrade || lastId > 0)) {
+            tick.id = FileTick.LAST;
+        }
+        if (TickFlags.isTrade(tick.flags)) {
+            lastNanos = tick.nanos;
+            lastOrigin = tick.origin;
         }
     }
 
@@ -150,12 +166,12 @@ public final class RecordedSymbol {
     }
 
     private Map.@Nullable Entry<Long, Long> nextCancel(FileTick tick) {
-        TreeMap<Long, Long> ofId = cancels.isEmpty() ? null : cancels.get(tick.id);
+        TreeMap<Long, Long> ofId = cancels.isEmpty() || TickFlags.isQuote(tick.flags) ? null : cancels.get(tick.id);
         return ofId == null ? null : ofId.ceilingEntry(tick.nanos);
     }
 
     private static boolean isCancelById(FileTick tick) {
-        return TickFlags.kind(tick.flags) == TickFlags.CANCEL && tick.id != FileTick.NO_ID;
+        return TickFlags.kind(tick.flags) == TickFlags.CANCEL && tick.id != FileTick.NO_ID && tick.id != FileTick.LAST;
     }
 
     @Override

@@ -70,7 +70,8 @@ public final class RowReader {
             }
             return verdict;
         } catch (InvalidRow invalid) {
-            if (row.toString().matches("[, ]*|#.*")) {
+            // A spreadsheet writes #N/A or ##### for a lost value, which is no comment.
+            if (row.toString().matches("[, ]*|(?!#[#A-Z/0!?]+,)#.*")) {
                 return RecordVerdict.BLANK;
             }
             if (row.toString().equals(String.join(",", row.names()))

@@ -7,6 +7,7 @@ import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.TickFlags;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -18,8 +19,13 @@ final class RowTicks {
     /** A split, a quote and a bar. */
     private static final int MOST_TICKS = 7;
 
+    /** A ratio with so many decimals can be a rounded fraction. */
+    private static final int ROUNDED_DECIMALS = 6;
+
+    private static final int RATIO_DECIMALS = 12;
+    private static final int MOST_OLD_SHARES = 1_000;
     private static final Pattern RATIO =
-            Pattern.compile("(\\d{1,6}(?:\\.\\d{1,12})?)(?: ?(?:[:/]|-?for-?) ?([1-9]\\d{0,5}))?");
+            Pattern.compile("(\\d{1,6}(?:\\.\\d{1,20})?)(?: ?(?:[:/]|-?for-?) ?([1-9]\\d{0,5}))?");
 
     private final Layout layout;
     private final NumberText numbers;
@@ -97,6 +103,9 @@ final class RowTicks {
             next(kind).id = id;
             return;
         }
+        for (int index = count - 1; index >= 0 && TickFlags.isQuote(ticks[index].flags); index--) {
+            ticks[index].id = id;
+        }
         FileTick tick = priced(row, Role.PRICE, TickFlags.isQuote(kind) ? kind : kind | words.flags(row));
         tick.id = id;
         if (layout.has(Role.SIGNED_SIZE)) {
@@ -161,8 +170,9 @@ final class RowTicks {
             throw new InvalidRow(RecordVerdict.MALFORMED, "split: '" + text + "' is not a ratio such as 4, 0.1 or 3:2");
         }
         BigDecimal shares = new BigDecimal(ratio.group(1));
-        long after = shares.unscaledValue().longValueExact();
-        long before = Decimals.power(shares.scale()) * (ratio.group(2) == null ? 1 : Long.parseLong(ratio.group(2)));
+        long denominator = denominator(shares);
+        long after = numerator(shares, denominator).longValueExact();
+        long before = denominator * (ratio.group(2) == null ? 1 : Long.parseLong(ratio.group(2)));
         if (after != 0 && after != before) {
             long common =
                     BigInteger.valueOf(after).gcd(BigInteger.valueOf(before)).longValue();
@@ -172,6 +182,22 @@ final class RowTicks {
             // With an id, a split counts once if two files overlap.
             tick.id = -MOST_TICKS;
         }
+    }
+
+    /** 3 for 0.333333, and 100 for 0.33. */
+    private static long denominator(BigDecimal ratio) {
+        int decimals = Math.min(ratio.scale(), RATIO_DECIMALS);
+        for (int old = 1; decimals >= ROUNDED_DECIMALS && old <= MOST_OLD_SHARES; old++) {
+            BigDecimal fraction = numerator(ratio, old).divide(BigDecimal.valueOf(old), decimals, RoundingMode.HALF_UP);
+            if (fraction.compareTo(ratio.setScale(decimals, RoundingMode.HALF_UP)) == 0) {
+                return old;
+            }
+        }
+        return Decimals.power(decimals);
+    }
+
+    private static BigDecimal numerator(BigDecimal ratio, long denominator) {
+        return ratio.multiply(BigDecimal.valueOf(denominator)).setScale(0, RoundingMode.HALF_UP);
     }
 
     private BigDecimal price(Row row, Role role) {

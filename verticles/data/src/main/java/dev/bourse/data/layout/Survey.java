@@ -32,8 +32,10 @@ public final class Survey {
     private final List<Row> sample = new ArrayList<>();
     private final Map<DateOrder, Integer> orders = new EnumMap<>(DateOrder.class);
     private final Map<DecimalMark, Integer> marks = new EnumMap<>(DecimalMark.class);
+    private final ClockWidth clock = new ClockWidth();
     private boolean needsOrder;
     private boolean needsMark;
+    private boolean hasPoints;
     private int unusable;
 
     /** Starts without rows. */
@@ -53,17 +55,21 @@ public final class Survey {
             needsOrder |= DateText.needsOrder(text);
             DateText.orderOf(text).ifPresent(order -> orders.merge(order, 1, Integer::sum));
         }
+        clock.add(row.text(layout.column(Role.TIME)));
         NUMBERS.stream()
                 .filter(layout::has)
                 .map(role -> row.text(layout.column(role)))
                 .forEach(text -> {
                     needsMark |= text.contains(",");
+                    hasPoints |= text.contains(".");
                     NumberText.markOf(text).ifPresent(mark -> marks.merge(mark, 1, Integer::sum));
                 });
         if (sample.size() < SAMPLE) {
             return sample.add(row);
         }
-        return (needsOrder && order().isEmpty()) || (needsMark && mark().isEmpty());
+        return (needsOrder && order().isEmpty())
+                || (needsMark && mark().isEmpty())
+                || (layout.has(Role.DATE) && hints.timeUnit().isEmpty() && clock.isOpen());
     }
 
     /** Whether time runs backwards in the first rows. Rows of the same time are then in reverse order too. */
@@ -98,6 +104,9 @@ public final class Survey {
         mark().filter(mark -> needsMark)
                 .ifPresent(mark -> notes.accept("a comma in a number separates "
                         + (mark == DecimalMark.COMMA ? "decimals" : "thousands") + " (--decimal-mark)"));
+        if (hasPoints && mark().isEmpty()) {
+            notes.accept("a point in a number separates decimals, not thousands (--decimal-mark)");
+        }
         return new RowReader(this, hints.symbol().orElseGet(file::symbol), symbols, notes);
     }
 
@@ -111,7 +120,7 @@ public final class Survey {
     }
 
     TimeText times(Layout layout) {
-        return new TimeText(file, layout, hints, order());
+        return new TimeText(file, layout, hints, order(), clock);
     }
 
     Optional<DecimalMark> mark() {

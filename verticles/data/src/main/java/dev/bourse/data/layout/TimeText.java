@@ -39,6 +39,7 @@ final class TimeText {
     private final Optional<LocalDate> dateOfFile;
     private final Optional<Unit> unit;
     private final ZoneId zone;
+    private final int clockDigits;
     private byte[] dateBytes = {};
     private LocalDate date = LocalDate.EPOCH;
     private byte[] zoneBytes = {};
@@ -51,7 +52,7 @@ final class TimeText {
     private int at;
     private int end;
 
-    TimeText(FileName file, Layout layout, ReadHints hints, Optional<DateOrder> order) {
+    TimeText(FileName file, Layout layout, ReadHints hints, Optional<DateOrder> order, ClockWidth clock) {
         this.layout = layout;
         this.hints = hints;
         this.order = order;
@@ -59,6 +60,8 @@ final class TimeText {
         this.unit = hints.timeUnit().or(layout.known()::timeUnit);
         this.zone = hints.zone().orElse(layout.known().zone());
         this.rules = zone.getRules();
+        boolean dated = layout.has(Role.DATE) || dateOfFile.isPresent();
+        this.clockDigits = dated && unit.isEmpty() ? clock.digits(layout.has(Role.DATE)) : 0;
     }
 
     /** @throws InvalidRow if the row has no valid time, or if it has two readings */
@@ -86,10 +89,15 @@ final class TimeText {
         int digits = digitsAhead();
         boolean number = digits > 0
                 && (at + digits == end || (bytes[at + digits] != '-' && Digits.decimalsOf(bytes, at, end) >= 0));
-        if (number && (unit.isPresent() || !(isCompactDate(digits) || (layout.has(Role.DATE) && digits <= 6)))) {
+        if (number && digits <= clockDigits) {
+            LocalDate day = dateOfRow(row);
+            select("0".repeat(clockDigits - digits) + rest());
+            return inZone(row, day, timeOfDay());
+        }
+        if (number && (unit.isPresent() || !isCompactDate(digits))) {
             return number(row, digits);
         }
-        if (number ? digits <= 6 : digits <= 2 && at + digits < end && bytes[at + digits] == ':') {
+        if (digits <= 2 && at + digits < end && bytes[at + digits] == ':') {
             LocalDate day = dateOfRow(row);
             return inZone(row, day, timeOfDay());
         }
@@ -118,9 +126,7 @@ final class TimeText {
             if (value.precision() <= 6) {
                 throw invalid(row, RecordVerdict.TIME, "has lost its seconds");
             }
-            bytes = value.toPlainString().getBytes(StandardCharsets.US_ASCII);
-            at = 0;
-            end = bytes.length;
+            select(value.toPlainString());
         }
         int length = digitsAhead();
         if (length < EPOCH_DIGITS && unit.isEmpty()) {
@@ -217,8 +223,11 @@ final class TimeText {
         return Math.multiplyExact(local.toEpochSecond(offsets.getFirst()), SECOND);
     }
 
+    /** Java and Go write the name of the zone after the offset. */
     private static ZoneId zoneOf(String text) {
-        return ZoneId.of(text, Map.of("EST", "-05:00", "EDT", "-04:00", "ET", "America/New_York", "CEST", "+02:00"));
+        return ZoneId.of(
+                text.replaceFirst("(?<=[\\dZ])(\\[.+]| [A-Z]+)$", ""),
+                Map.of("EST", "-05:00", "EDT", "-04:00", "ET", "America/New_York", "CEST", "+02:00"));
     }
 
     /** Reads the decimals of a unit, if there are any. */
@@ -247,6 +256,12 @@ final class TimeText {
         bytes = row.bytes();
         at = row.from(layout.column(role));
         end = row.to(layout.column(role));
+    }
+
+    private void select(String text) {
+        bytes = text.getBytes(StandardCharsets.US_ASCII);
+        at = 0;
+        end = bytes.length;
     }
 
     private int digitsAhead() {

@@ -64,17 +64,17 @@ final class Words {
             case "ask", "offer" -> TickFlags.ASK;
             case "cancel", "cancelled", "canceled", "bust", "break" -> TickFlags.CANCEL;
             case "split" -> TickFlags.SPLIT;
-            case "depthupdate", "l2update", "received", "open", "done", "change" -> BOOK;
+            case "depthupdate", "l2update", "received", "done", "change" -> BOOK;
+            case "open" -> row.names().contains("order_id") ? BOOK : unknownKind(row);
             case "heartbeat", "subscriptions", "subscribe", "status" -> REFERENCE;
-            case "a", "c", "m", "r", "f", "n" -> {
-                // Databento's actions on orders. Other vendors mean other things with these letters.
-                if (row.names().contains("ts_recv")) {
-                    yield BOOK;
-                }
-                throw unknown(row, Role.KIND, "trade, quote, bid, ask, cancel and split");
-            }
-            default -> throw unknown(row, Role.KIND, "trade, quote, bid, ask, cancel and split");
+            // Databento's actions on orders. Other vendors mean other things with these letters.
+            case "a", "c", "m", "r", "f", "n" -> row.names().contains("ts_recv") ? BOOK : unknownKind(row);
+            default -> unknownKind(row);
         };
+    }
+
+    private int unknownKind(Row row) {
+        throw unknown(row, Role.KIND, "trade, quote, bid, ask, cancel and split");
     }
 
     /** The {@link TickFlags} of the aggressor and of the sale conditions. */
@@ -131,7 +131,13 @@ final class Words {
             case "buy", "b", "bid", "buyer", "1", "true" -> TickFlags.BUY;
             case "sell", "s", "ask", "a", "seller", "-1", "2", "false" -> TickFlags.SELL;
             case "", "unknown", "n", "-" -> 0;
-            case "0" -> role == Role.MAKER_SIDE ? TickFlags.SELL : 0;
+            case "0" -> {
+                if (role == Role.MAKER_SIDE) {
+                    yield TickFlags.SELL;
+                }
+                notes.accept("a side of 0 is unknown, and 1 is a buy. If 0 is a buy, name the column as maker-side");
+                yield 0;
+            }
             default -> throw unknown(row, role, "buy and sell");
         };
     }
@@ -153,6 +159,7 @@ final class Words {
             notes.accept("conditions that are numbers or words are not applied, only the letters of the US tape");
             return 0;
         }
+        notes.accept("conditions are letters of the US tape, and some set no prices (--columns conditions=)");
         return SaleConditions.flags(row.bytes(), row.from(column), row.to(column));
     }
 

@@ -49,6 +49,8 @@ final class RecordingTest {
         03/04/2025              | --date-order dmy     | 2025-04-03T00:00:00Z
         2025-07-01 10:00        | --zone Europe/Berlin | 2025-07-01T08:00:00Z
         2025-07-01T10:00+0530   | --zone Europe/Berlin | 2025-07-01T04:30:00Z
+        2025-07-01T10:00Z[UTC]  | ''                   | 2025-07-01T10:00:00Z
+        093000123456789         | --date 2025-03-04    | 2025-03-04T09:30:00.123Z
         9:30:00                 | --date 2025-03-04    | 2025-03-04T09:30:00Z
         1000                    | --time-unit s        | 1970-01-01T00:16:40Z
         """)
@@ -67,6 +69,8 @@ final class RecordingTest {
         2025-02-30,1,1           | time: '2025-02-30' is not a time
         1969-12-30,1,1           | time_range
         1741082405,,1            | price: price: '' is not a number
+        '#N/A,1,1'               | is not a time
+        1741082405,1$2,1         | is not a number
         1741082405,1e30,1        | price_range
         1741082405,1,-1          | --columns signed-size=size
         1741082405,1             | truncated
@@ -175,6 +179,48 @@ final class RecordingTest {
                 .startsWith(AT + " ABC 1 0", AT + " ABC 2 0");
     }
 
+    @ParameterizedTest(name = "{0} beside {1} is {2}")
+    @CsvSource({"1500,143000,00:15:00", "1500,1600,15:00:00", "93000123,143000123,09:30:00.123"})
+    void theLongestTimeOfDayShowsWhichZerosAreLost(String time, String later, String meant) throws IOException {
+        String rows = ("20250304,1," + time + "\n").repeat(300) + "20250304,1," + later;
+
+        assertThat(read("", "date,price,time\n" + rows).ticks).startsWith("2025-03-04T" + meant + "Z ABC 1 0");
+    }
+
+    @ParameterizedTest(name = "{0} gives {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        time,price,split/@,5,/@,,0.3333333333333333                | 1:3 split/5 0
+        time,price,kind/@,5,cancel/@,5,trade                       | 5 0/5 0 cancel
+        time,price,kind/@,5,trade/@,5,cancel/@,6,trade             | 5 0/5 0 cancel/6 0
+        time,price,kind,id/@,5,trade,1/@,5,cancel,                 | 5 0/5 0 cancel
+        time,price,kind,id/@,5,trade,1/@,6,ask,/@,7,ask,           | 5 0/6 0 ask/7 0 ask
+        time,price,ask,id/@,6,6,2/@,5,5,1                          | 5 0 ask/5 0/6 0 ask/6 0
+        Date,Price,Open,High,Low,Vol./2025-03-04,3,2,4,1,1.2M      | 2 0/1 0/4 0/3 1200000
+        Time,Open,High,Low,Last/2025-03-04 10:00,2,4,1,3           | 2 0/1 0/4 0/3 0
+        Time,Open,High,Low,Last/@,2,4,1,3                          | 3 0
+        timestamp,time,price/2025-03-04,11:00,2/2025-03-04,10:00,1 | 1 0/2 0
+        """)
+    void ticksComeInTheOrderInWhichTheyHappened(String lines, String ticks) throws IOException {
+        assertThat(read("", lines.replace("@", AT).replace('/', '\n')).ticks)
+                .map(tick -> tick.split(" ", 3)[2])
+                .containsExactly(ticks.split("/", -1));
+    }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        time,price,side/@,1,0                             | a side of 0 is unknown
+        time,price,condition/@,1,AT                       | conditions are letters of the US tape
+        time;price/@;18.250                               | a point in a number separates decimals
+        time,price,type/@,1,open                          | 2 unknown_message
+        date,time,price/20250304,34200,1/20250304,34275,1 | 2 ambiguous
+        """)
+    void aDoubtIsReported(String lines, String report) throws IOException {
+        Reading reading = read("", lines.replace("@", AT).replace('/', '\n'));
+
+        assertThat(reading.rejects.isEmpty() ? reading.notes : reading.rejects)
+                .anyMatch(line -> line.startsWith(report));
+    }
+
     @Test
     void aTradeOrBarThatComesAgainCountsOnce() throws IOException {
         Reading trades = read("", "time,price,id\n@,1,a\n@,1,b\n@,1.0,a\n@,2,b\n".replace("@", AT));
@@ -201,10 +247,10 @@ final class RecordingTest {
 
         assertThat(reading.ticks)
                 .containsExactly(
+                        AT + " ABC 3:2 split",
                         AT + " ABC 9.5 3 bid",
                         AT + " ABC 10 1 buy volume-only",
-                        AT + " ABC 10 1 cancel buy volume-only",
-                        AT + " ABC 3:2 split");
+                        AT + " ABC 10 1 cancel buy volume-only");
         assertThat(reading.rejects)
                 .map(reject -> reject.split(":", 2)[0])
                 .containsExactly("9 unknown_message", "8 unknown_trade");

@@ -3,6 +3,7 @@ package dev.bourse.data.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.layout.FileTick;
+import dev.bourse.shared.message.TickFlags;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,7 +35,8 @@ final class TickSorterTest {
         assertThat(merged)
                 .isEqualTo(ticks.stream()
                         .sorted(Comparator.<FileTick>comparingLong(tick -> tick.nanos)
-                                .thenComparingLong(tick -> Math.max(0, tick.id))
+                                .thenComparingLong(tick ->
+                                        TickFlags.kind(tick.flags) == TickFlags.SPLIT ? -1 : Math.max(0, tick.id))
                                 .thenComparingLong(tick -> tick.origin))
                         .map(TickSorterTest::values)
                         .toList());

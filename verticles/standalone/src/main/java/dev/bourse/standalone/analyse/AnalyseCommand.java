@@ -158,6 +158,10 @@ public final class AnalyseCommand implements Callable<Integer> {
             FeedReport report, Analysis.Result result, double seconds, double readSeconds, double warmUpSeconds) {
         double sinceStart = ManagementFactory.getRuntimeMXBean().getUptime() / 1e3;
         var out = commandLine().getOut();
+        if (result.estimates() > 0) {
+            out.println("note      cancels that left estimated prices in a bar: " + result.estimates()
+                    + ". A larger --set state.ticks=N keeps more trades");
+        }
         result.undefined()
                 .forEach((topic, reason) -> out.printf("note      %s has no value, because %s%n", topic, reason));
 

@@ -38,8 +38,8 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
     private final SignalsTable signalsTable;
     private final long[] minuteEnds;
 
-    /** Number of rows written, and the reason for each derived topic without a value. */
-    record Result(long bars, long states, long signals, Map<String, String> undefined) {}
+    /** Number of rows written and of inexact cancels, and the reason for each derived topic without a value. */
+    record Result(long bars, long states, long signals, long estimates, Map<String, String> undefined) {}
 
     /** @param recording has the instruments and their splits */
     Analysis(
@@ -101,7 +101,7 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
         List<InstrumentState> all = states.states();
         all.forEach(this::writeState);
         all.forEach(state -> state.bars().forEach(barsTable));
-        return new Result(barsTable.rows(), statesTable.rows(), signalsTable.rows(), undefined);
+        return new Result(barsTable.rows(), statesTable.rows(), signalsTable.rows(), states.estimates(), undefined);
     }
 
     @Override

@@ -115,6 +115,9 @@ public final class InputFiles {
      * @throws IllegalArgumentException if the folder is one of the input, or inside one
      */
     public void checkOutput(Path directory) {
+        if (Files.isRegularFile(directory)) {
+            throw new IllegalArgumentException("--out: '" + directory + "' is not allowed; allowed is a folder");
+        }
         Path output = directory.toAbsolutePath().normalize();
         for (Path path : paths) {
             Path input = path.toAbsolutePath().normalize();

@@ -35,6 +35,7 @@ public final class StateReplay {
     private final @Nullable InstrumentState[] byId;
     private final long[] sequences;
     private final long[] record;
+    private long estimates;
 
     /** Follows a replay. */
     public interface Listener {
@@ -104,7 +105,13 @@ public final class StateReplay {
         if (partition.apply(EPOCH, instrument, ++sequences[instrument], time, price, size, flags, record)) {
             listener.changed(state.instrument(), record);
         }
+        estimates += partition.lastOutcome() == TickOutcome.ESTIMATED ? 1 : 0;
         return partition.lastOutcome().isApplied() || partition.lastOutcome() == TickOutcome.HELD;
+    }
+
+    /** The number of cancels after which prices of a bar are an estimate. */
+    long estimates() {
+        return estimates;
     }
 
     /** Ends the derived topics. Returns those that never had a value, each with the reason. */

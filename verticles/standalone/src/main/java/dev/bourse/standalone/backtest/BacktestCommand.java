@@ -76,6 +76,22 @@ public final class BacktestCommand implements Callable<Integer> {
         } catch (IOException | UncheckedIOException | IllegalArgumentException | IllegalStateException failed) {
             line.getErr().println("bourse: " + failed.getMessage());
             return 1;
+        } catch (ArithmeticException overflow) {
+            line.getErr()
+                    .println("bourse: a number does not fit (" + overflow.getMessage()
+                            + "); check --cash, --quantity, --slippage-bps, --latency and the strategy");
+            return 1;
+        }
+    }
+
+    private static void printUntraded(BacktestResult result, PrintWriter out) {
+        long untraded =
+                result.instruments().stream().filter(each -> each.orders() == 0).count();
+        if (untraded > 0) {
+            out.printf(
+                    "%nInstruments without an order: %d. They had no signal to trade, or their position is below the"
+                            + " smallest size (--size-decimals 8 allows fractions).%n",
+                    untraded);
         }
     }
 
@@ -111,6 +127,7 @@ public final class BacktestCommand implements Callable<Integer> {
             described.forEach((name, text) -> out.printf(LINE, name, text));
             out.println();
             result.measures().forEach((measure, value) -> out.printf(LINE, measure.label(), measure.format(value)));
+            printUntraded(result, out);
             out.printf("%nThe charts are in %s, and the tables beside it.%n", file);
             return code;
         }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
@@ -94,7 +95,12 @@ final class TradingOptions {
      */
     TradingStrategy strategy(List<String> classes, int instruments) throws IOException {
         if (jar != null) {
-            return load(jar);
+            try {
+                return load(jar);
+            } catch (ServiceConfigurationError | LinkageError broken) {
+                throw new IllegalArgumentException(
+                        "--strategy: '" + jar + "' cannot be loaded: " + broken.getMessage(), broken);
+            }
         }
         List<String> free = new ArrayList<>(classes);
         for (String name : Stream.of(longClasses, shortClasses, holdClasses)

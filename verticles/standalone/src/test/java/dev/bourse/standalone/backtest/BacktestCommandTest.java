@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class BacktestCommandTest {
@@ -123,6 +125,37 @@ class BacktestCommandTest {
         assertThat(columns(out, "signals", 5, 6, 7)).containsExactly("UP,0.0000,12", "DOWN,1545.0000,13");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "--out @/out --quantity 1e30, a number does not fit",
+        "--out @/out --quantity 0.5, without an order: 2",
+        "--out @/out --strategy @, cannot be loaded",
+        "--out @/ticks.csv, allowed is a folder"
+    })
+    void anOptionThatCannotWorkIsExplained(String options, String explanation) throws IOException {
+        Path services = Files.createDirectories(folder.resolve("META-INF/services"));
+        Files.writeString(services.resolve("dev.bourse.backtest.TradingStrategy"), "Missing");
+        StringWriter text = new StringWriter();
+
+        execute(
+                new BacktestCommand(),
+                ticks + " --engine range --format csv " + options.replace("@", folder.toString()),
+                text);
+
+        assertThat(text.toString()).contains(explanation).doesNotContain("Exception");
+    }
+
+    @Test
+    void aCancelThatLeavesEstimatedPricesIsReported() throws IOException {
+        String rows = "time,price,size,kind\n@,10,1,\n@,99,1,\n" + "@,10,1,\n".repeat(400) + "@,99,1,cancel\n";
+        Path file = Files.writeString(folder.resolve("burst.csv"), rows.replace("@", "1741100400"));
+        StringWriter text = new StringWriter();
+
+        execute(new AnalyseCommand(), file + " --out " + folder.resolve("burst"), text);
+
+        assertThat(text.toString()).contains("0 rejected", "estimated prices in a bar: 1");
+    }
+
     private static Path program(String source) throws IOException {
         return Files.writeString(Files.createTempFile(folder, "engine", ".py"), "CLASSES = ['UP', 'DOWN']\n" + source);
     }
@@ -130,12 +163,16 @@ class BacktestCommandTest {
     private static Path run(Object command, Path file, String options) throws IOException {
         Path out = Files.createTempDirectory(folder, "out");
         StringWriter text = new StringWriter();
-        int code = new CommandLine(command)
-                .setOut(new PrintWriter(text))
-                .setErr(new PrintWriter(text))
-                .execute((file + " --out " + out + " " + options).split(" "));
+        int code = execute(command, file + " --out " + out + " " + options, text);
         assertThat(code).as("%s", text).isZero();
         return out;
+    }
+
+    private static int execute(Object command, String arguments, StringWriter text) {
+        return new CommandLine(command)
+                .setOut(new PrintWriter(text))
+                .setErr(new PrintWriter(text))
+                .execute(arguments.split(" "));
     }
 
     private static List<String> expected(String table) throws IOException {
