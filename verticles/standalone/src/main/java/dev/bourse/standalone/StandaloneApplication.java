@@ -49,7 +49,7 @@ public final class StandaloneApplication {
         Application.main(
                 arguments,
                 new ServersGroup(),
-                new DataGroup(trading::feed),
+                new DataGroup(trading::feed, trading.started()),
                 new StateGroup(),
                 new ClassificationGroup(),
                 trading.page(),
