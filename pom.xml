@@ -240,6 +240,10 @@
                       <exclude>META-INF/*.DSA</exclude>
                       <exclude>META-INF/*.RSA</exclude>
                       <exclude>META-INF/INDEX.LIST</exclude>
+                      <!-- 105 MB of debugging symbols, and of libraries for a system on which Bourse does not run. -->
+                      <exclude>**/*.dSYM/**</exclude>
+                      <exclude>**/*.dll</exclude>
+                      <exclude>*.so_windows_*</exclude>
                       <exclude>module-info.class</exclude>
                       <exclude>META-INF/versions/*/module-info.class</exclude>
                     </excludes>

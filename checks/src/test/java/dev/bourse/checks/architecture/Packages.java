@@ -128,6 +128,7 @@ final class Packages {
         "dev.bourse.classification.registry.EngineCommand",
         // The main thread of the failure suite.
         "dev.bourse.chaos.ScenarioRun",
+        "dev.bourse.chaos.Observer",
         // The thread that reads a file, which cannot continue without the instrument.
         "dev.bourse.data.feed.RegistryInstruments",
         // The main thread of a command, while the previous rows are written.

@@ -129,7 +129,7 @@ class ManagementServerTest {
     void invalidInputIsRejectedWithItsField() throws Exception {
         int port = listen(Optional.of(TOKEN));
 
-        assertProblem(post(port, "{\"symbol\":\"no blanks\"}"), 400, "invalid-field", "symbol");
+        assertProblem(post(port, "{\"symbol\":\"no,commas\"}"), 400, "invalid-field", "symbol");
         assertProblem(post(port, "{}"), 400, "missing-field", "symbol");
         assertProblem(post(port, "{\"symbol\":\"A\",\"tickSize\":-1}"), 400, "invalid-field", "tickSize");
         assertProblem(post(port, "{\"symbol\":\"A\",\"lotSize\":1.5}"), 400, "invalid-field", "lotSize");

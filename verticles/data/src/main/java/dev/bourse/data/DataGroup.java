@@ -15,7 +15,8 @@ public final class DataGroup implements Group {
     static final String NAME = "data";
 
     private final Function<Settings, Optional<Feed>> own;
-    private final Future<?> recording;private volatile @Nullable DataVerticle running;
+    private final Future<?> recording;
+    private volatile @Nullable DataVerticle running;
 
     /** Uses the feeds that {@link java.util.ServiceLoader} finds. */
     public DataGroup() {
@@ -29,14 +30,18 @@ public final class DataGroup implements Group {
      * @param own creates the feed from the settings, empty to use the installed feeds only
      */
     public DataGroup(Function<Settings, Optional<Feed>> own) {
-        this(own, Future.succeededFuture()); }
+        this(own, Future.succeededFuture());
+    }
 
-/**
- * As {@link #DataGroup(Function)}, in a process that records the ticks.
- *
- * @param recording completes when ticks are recorded. Without a replay log, the feeds start only then
- */
-public DataGroup(Function<Settings, Optional<Feed>> own, Future<?> recording) { this.own = own; this.recording = recording; }
+    /**
+     * As {@link #DataGroup(Function)}, in a process that records the ticks.
+     *
+     * @param recording completes when ticks are recorded. Without a replay log, the feeds start only then
+     */
+    public DataGroup(Function<Settings, Optional<Feed>> own, Future<?> recording) {
+        this.own = own;
+        this.recording = recording;
+    }
 
     @Override
     public String name() {
@@ -51,8 +56,11 @@ public DataGroup(Function<Settings, Optional<Feed>> own, Future<?> recording) { 
     @Override
     public Future<?> deploy(Node node, Settings settings) {
         DataVerticle verticle = new DataVerticle(node, DataOptions.from(settings, own.apply(settings)));
-        Future<?> ready = node.logs().ticks().keeps() || recording.succeeded() ? Future.succeededFuture() : Future.fromCompletionStage(recording.toCompletionStage(), node.vertx().getOrCreateContext());
-return ready.compose(now -> node.vertx().deployVerticle(verticle)).onSuccess(deployed -> {
+        Future<?> ready = node.logs().ticks().keeps() || recording.succeeded()
+                ? Future.succeededFuture()
+                : Future.fromCompletionStage(
+                        recording.toCompletionStage(), node.vertx().getOrCreateContext());
+        return ready.compose(now -> node.vertx().deployVerticle(verticle)).onSuccess(deployed -> {
             running = verticle;
             settings.follow(DataOptions::instruments, verticle::changeInstruments);
             settings.live().follow("data.", next -> ConfiguredFeeds.from(next, own.apply(next)), verticle::changeFeeds);

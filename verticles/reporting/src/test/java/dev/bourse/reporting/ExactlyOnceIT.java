@@ -8,6 +8,7 @@ import dev.bourse.servers.EmbeddedPostgres;
 import dev.bourse.shared.cluster.Eventually;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.process.FreePorts;
+import dev.bourse.shared.process.JavaCommand;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.sqlclient.Pool;
@@ -177,16 +178,9 @@ class ExactlyOnceIT {
     }
 
     private Process writer(long seed) throws IOException {
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx512m",
-                        "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        WriterProcess.class.getName(),
-                        String.valueOf(seed),
-                        String.valueOf(COMMANDS),
-                        server.url())
+        List<String> command = JavaCommand.of(WriterProcess.class, JavaCommand.quick("-Xmx512m"));
+        command.addAll(List.of(String.valueOf(seed), String.valueOf(COMMANDS), server.url()));
+        return new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("writer.log").toFile())
                 .start();

@@ -62,7 +62,7 @@ class ClusterIT {
     /**
      * Waits until all ticks are processed. Then each symbol has its last state, classification has processed as many
      * states as the state group has sent, and all signals have arrived. The states are counted before and after, and
-     * the signals again each time, because the index continues by itself.
+     * the signals again each time, because the index follows the other instruments.
      */
     private static void awaitAllResults(FourProcesses processes, AnalysisResult expected, SignalRecorder recorder) {
         Map<String, List<String>> last = new TreeMap<>();
@@ -83,8 +83,7 @@ class ClusterIT {
     }
 
     private static long sentStates(FourProcesses processes) {
-        return processes.metric("state", "bourse_state_ticks_total{outcome=\"applied\"")
-                + processes.metric("state", "bourse_state_ticks_total{outcome=\"corrected\"");
+        return processes.metric("state", "bourse_state_sent_total");
     }
 
     private static List<String> lastOf(Map<String, String> row) {

@@ -12,6 +12,7 @@ final class StateMetrics {
     private final Counter[] outcomes = new Counter[TickOutcome.values().length];
     private final Counter unknown;
     private final Counter missing;
+    private final Counter sent;
     private final Counter derivedDropped;
     private final Counter derivedUndefined;
     private final Counter checkpoints;
@@ -33,6 +34,7 @@ final class StateMetrics {
         unknown = telemetry.counter("state.ticks.unknown", "Dropped ticks of unknown instruments");
         missing =
                 telemetry.counter("state.ticks.missing", "Ticks that never arrived, by gaps in their sequence numbers");
+        sent = telemetry.counter("state.sent", "States sent to classification");
         derivedDropped = telemetry.counter(
                 "state.derived.dropped", "Intervals that a partition dropped before the derived topics had used them");
         derivedUndefined =
@@ -92,8 +94,10 @@ final class StateMetrics {
         return new Reporter(counts);
     }
 
-    void derivedDropped(long intervals) {
-        derivedDropped.add(intervals);
+    /** Counts the results of a batch. */
+    void applied(int states, long droppedIntervals) {
+        sent.add(states);
+        derivedDropped.add(droppedIntervals);
     }
 
     void derivedUndefined() {

@@ -256,7 +256,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         watermark = Math.max(watermark, header.watermark());
         endpoint.sent(sender.send(watermark, header.ingestedNanos(), applied::batch));
         reporter.report();
-        metrics.derivedDropped(partition.closes().takeDropped());
+        metrics.applied(applied.instruments().length, partition.closes().takeDropped());
         publisher.watermark(watermark);
         receiver.acknowledge(ticks);
         if (checkpointer != null) {

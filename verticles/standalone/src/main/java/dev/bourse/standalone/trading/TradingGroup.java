@@ -58,7 +58,8 @@ public final class TradingGroup implements Group {
     private final List<Group> stages;
     private final List<Group> deployed = new ArrayList<>();
     private final FeedOutputs feed = new FeedOutputs(outputs());
-    private final Promise<Void> started = Promise.promise();private volatile boolean enabled;
+    private final Promise<Void> started = Promise.promise();
+    private volatile boolean enabled;
 
     /** @param onEnd receives the reason if the exchange ends by itself */
     public TradingGroup(Consumer<String> onEnd) {
@@ -97,10 +98,16 @@ public final class TradingGroup implements Group {
                 done = done.compose(before -> {
                     deployed.add(stage);
                     return start(stage, node, settings);
-                }); } } return done.<Void>mapEmpty().onComplete(started); }
+                });
+            }
+        }
+        return done.<Void>mapEmpty().onComplete(started);
+    }
 
-/** Completes when all groups run, including the history. */
-public Future<Void> started() { return started.future(); }
+    /** Completes when all groups run, including the history. */
+    public Future<Void> started() {
+        return started.future();
+    }
 
     @Override
     public Optional<String> announcement() {

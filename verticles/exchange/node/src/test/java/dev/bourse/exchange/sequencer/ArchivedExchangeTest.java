@@ -135,7 +135,9 @@ class ArchivedExchangeTest {
     }
 
     private static long number(String output, String field) {
-        return Long.parseLong(output.replaceFirst(".* " + field + "=(\\d+)( .*|$)", "$1"));
+        int from = output.indexOf(" " + field + "=") + field.length() + 2;
+        int to = output.indexOf(' ', from);
+        return Long.parseLong(output, from, to < 0 ? output.length() : to, 10);
     }
 
     private static List<String> read(FollowedOutputs outputs) {
