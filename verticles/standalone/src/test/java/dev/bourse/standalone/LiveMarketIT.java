@@ -4,8 +4,10 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.microsoft.playwright.options.ReducedMotion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -53,6 +56,12 @@ class LiveMarketIT {
     }
 
     private final List<String> errors = new ArrayList<>();
+
+    /** An open page would go on drawing the market during all later tests. */
+    @AfterEach
+    void closePages() {
+        Objects.requireNonNull(chromium).browser().contexts().forEach(BrowserContext::close);
+    }
 
     @Test
     @DisplayName("Trades of the exchange update rows, candles and signals, and its order book updates the ladder")
@@ -186,7 +195,9 @@ class LiveMarketIT {
     private Page openBook() {
         Page page = Objects.requireNonNull(chromium)
                 .browser()
-                .newContext(new Browser.NewContextOptions().setViewportSize(1440, 900))
+                .newContext(new Browser.NewContextOptions()
+                        .setViewportSize(1440, 900)
+                        .setReducedMotion(ReducedMotion.REDUCE))
                 .newPage();
         page.setDefaultTimeout(TIMEOUT_MILLIS);
         page.onPageError(errors::add);
