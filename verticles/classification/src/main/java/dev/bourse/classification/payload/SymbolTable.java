@@ -15,7 +15,9 @@ public final class SymbolTable {
     /** The result for a symbol without an entry. */
     public static final int ABSENT = -1;
 
-    private static final int CHUNK_BITS = 20;
+    /** Far below a region of the G1 collector. An array of a megabyte would take two whole regions. */
+    private static final int CHUNK_BITS = 15;
+
     private static final int CHUNK = 1 << CHUNK_BITS;
 
     private final List<byte[]> chunks = new ArrayList<>();
