@@ -75,7 +75,9 @@ final class FileLoader implements AutoCloseable {
             return DuckDbRows.parquet(database(), file);
         }
         String head = file.headText();
-        return JsonRows.isJson(head) ? new JsonRows(file) : DuckDbRows.csv(database(), file, CsvDialect.of(head));
+        return JsonRowSource.isJson(head)
+                ? new JsonRowSource(file)
+                : DuckDbRows.csv(database(), file, CsvDialect.of(head));
     }
 
     private List<String> loadRows(SourceFile file, RowSource rows) throws IOException {

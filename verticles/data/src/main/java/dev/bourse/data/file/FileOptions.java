@@ -1,7 +1,7 @@
 package dev.bourse.data.file;
 
+import dev.bourse.data.layout.ColumnRole;
 import dev.bourse.data.layout.ReadHints;
-import dev.bourse.data.layout.Role;
 import dev.bourse.shared.config.CalendarOptions;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.instrument.Decimals;
@@ -33,8 +33,8 @@ public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalIn
                 parsed(
                                 settings,
                                 "data.file.columns",
-                                Role::parseColumns,
-                                "a list such as time=ts,price=p with the roles " + List.of(Role.values()))
+                                ColumnRole::parseColumns,
+                                "a list such as time=ts,price=p with the roles " + List.of(ColumnRole.values()))
                         .orElse(Map.of()),
                 settings.text("data.file.symbol"),
                 parsed(settings, "data.file.zone", ZoneId::of, "a zone such as America/New_York or +02:00"),

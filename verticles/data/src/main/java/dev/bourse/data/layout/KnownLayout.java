@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * A layout that the usual names of columns do not explain: it has no header, or it uses names in its own way.
  *
  * @param sign matches {@code path|names|first row}, with commas between names and between cells
- * @param columns see {@link Role#parseColumns}
+ * @param columns see {@link ColumnRole#parseColumns}
  * @param zone of times without one
  * @param timeUnit of times that count from midnight
  */

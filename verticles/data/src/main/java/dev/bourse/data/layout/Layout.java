@@ -26,21 +26,24 @@ final class Layout {
     private static final Pattern FACTOR_IN_NAME = Pattern.compile("x1(0{1,18})$");
     private static final Pattern NOT_THE_NAME = Pattern.compile("^hd|(x10+|utc|usdt?|ms|us|ns)$");
     private static final Set<String> OF_BOOKS = Set.of("bids", "asks", "changes", "issnapshot", "lastupdateid");
-    private static final List<Role> OF_BARS = List.of(Role.OPEN, Role.HIGH, Role.LOW, Role.CLOSE);
+    private static final List<ColumnRole> OF_BARS =
+            List.of(ColumnRole.OPEN, ColumnRole.HIGH, ColumnRole.LOW, ColumnRole.CLOSE);
 
     private final List<String> names;
     private final List<String> plainNames;
     private final KnownLayout known;
-    private final int[] columns = new int[Role.values().length];
-    private final int[] impliedDecimals = new int[Role.values().length];
-    private final Set<Role> decided = EnumSet.noneOf(Role.class);
+    private final int[] columns = new int[ColumnRole.values().length];
+    private final int[] impliedDecimals = new int[ColumnRole.values().length];
+    private final Set<ColumnRole> decided = EnumSet.noneOf(ColumnRole.class);
     private final List<String> problems = new ArrayList<>();
     private final boolean book;
 
-    Layout(FileName file, Row first, Map<Role, String> given) {
+    Layout(FileName file, Row first, Map<ColumnRole, String> given) {
         names = first.names();
-        plainNames = names.stream().map(Role::plain).toList();
-        known = !first.hasNames() && given.containsKey(Role.TIME) ? KnownLayout.NONE : KnownLayout.find(file, first);
+        plainNames = names.stream().map(ColumnRole::plain).toList();
+        known = !first.hasNames() && given.containsKey(ColumnRole.TIME)
+                ? KnownLayout.NONE
+                : KnownLayout.find(file, first);
         Arrays.fill(columns, NONE);
         given.forEach((role, column) -> {
             if (!assign(role, column) && !column.isEmpty()) {
@@ -48,32 +51,32 @@ final class Layout {
             }
             decided.add(role);
         });
-        if (has(Role.CLOSE)) {
-            decided.add(Role.PRICE);
+        if (has(ColumnRole.CLOSE)) {
+            decided.add(ColumnRole.PRICE);
         }
-        takeByName(Role.SYMBOL, first.hasNames() ? List.of() : List.of("symbol"));
-        Role.parseColumns(known.columns()).forEach(this::assign);
-        boolean priceIsNamed = has(Role.PRICE);
+        takeByName(ColumnRole.SYMBOL, first.hasNames() ? List.of() : List.of("symbol"));
+        ColumnRole.parseColumns(known.columns()).forEach(this::assign);
+        boolean priceIsNamed = has(ColumnRole.PRICE);
         takeUsualNames(first);
         chooseKind(!priceIsNamed && isBar(first));
         book = given.isEmpty() && plainNames.stream().anyMatch(OF_BOOKS::contains);
         check(first, given.isEmpty());
     }
 
-    int column(Role role) {
+    int column(ColumnRole role) {
         return columns[role.ordinal()];
     }
 
-    boolean has(Role role) {
+    boolean has(ColumnRole role) {
         return column(role) != NONE;
     }
 
-    String name(Role role) {
+    String name(ColumnRole role) {
         return names.get(column(role));
     }
 
     /** 4 if the column has its values times 10,000. */
-    int impliedDecimals(Role role) {
+    int impliedDecimals(ColumnRole role) {
         return impliedDecimals[role.ordinal()];
     }
 
@@ -96,20 +99,20 @@ final class Layout {
                 + ". Name them as in --columns time=ts,price=p,size=q";
     }
 
-    private boolean assign(Role role, String written) {
+    private boolean assign(ColumnRole role, String written) {
         Matcher divided = DIVISOR.matcher(written);
         String name = divided.matches() ? divided.group(1) : written;
         int column = names.indexOf(name);
         if (column == NONE && name.matches("\\d{1,4}")) {
             column = Integer.parseInt(name) <= names.size() ? Integer.parseInt(name) - 1 : NONE;
         } else if (column == NONE && name.length() > 1) {
-            column = plainNames.indexOf(Role.plain(name));
+            column = plainNames.indexOf(ColumnRole.plain(name));
         }
         return !name.isEmpty()
                 && take(role, column, divided.matches() ? divided.group(2).length() : 0);
     }
 
-    private boolean take(Role role, int column, int decimals) {
+    private boolean take(ColumnRole role, int column, int decimals) {
         if (column == NONE || isTaken(column) || !decided.add(role)) {
             return false;
         }
@@ -124,7 +127,7 @@ final class Layout {
         return Arrays.stream(columns).anyMatch(taken -> taken == column);
     }
 
-    private void takeByName(Role role, List<String> candidates) {
+    private void takeByName(ColumnRole role, List<String> candidates) {
         for (String name : candidates) {
             int column = names.contains(name) ? names.indexOf(name) : plainNames.indexOf(name);
             if (take(role, column, 0) && Collections.frequency(names, names.get(column)) > 1) {
@@ -135,19 +138,19 @@ final class Layout {
 
     private void takeUsualNames(Row first) {
         if (isTurnover(first, plainNames.indexOf("amount"))) {
-            takeByName(Role.SIZE, List.of("size", "quantity", "qty", "volume", "vol"));
+            takeByName(ColumnRole.SIZE, List.of("size", "quantity", "qty", "volume", "vol"));
         }
-        if (!has(Role.TIME)
+        if (!has(ColumnRole.TIME)
                 && plainNames.contains("time")
                 && DateText.isDate(first.text(plainNames.indexOf("timestamp")))) {
-            takeByName(Role.DATE, List.of("timestamp"));
+            takeByName(ColumnRole.DATE, List.of("timestamp"));
         }
-        for (Role role : Role.values()) {
+        for (ColumnRole role : ColumnRole.values()) {
             takeByName(role, role.usualNames());
         }
         // Names with a unit, such as time_ms. A volume_usd is a value and no size.
-        for (Role role :
-                Stream.concat(Stream.of(Role.TIME), Role.PRICES.stream()).toList()) {
+        for (ColumnRole role : Stream.concat(Stream.of(ColumnRole.TIME), ColumnRole.PRICES.stream())
+                .toList()) {
             takeByName(
                     role,
                     plainNames.stream()
@@ -155,32 +158,34 @@ final class Layout {
                                     .contains(NOT_THE_NAME.matcher(name).replaceAll("")))
                             .toList());
         }
-        if (!has(Role.TIME)) {
-            move(Role.DATE, Role.TIME);
+        if (!has(ColumnRole.TIME)) {
+            move(ColumnRole.DATE, ColumnRole.TIME);
         }
         // pandas writes its index without a name.
-        takeByName(Role.TIME, List.of("localtimestamp", Row.RECEIVED, "indexlevel0", "index", ""));
+        takeByName(ColumnRole.TIME, List.of("localtimestamp", Row.RECEIVED, "indexlevel0", "index", ""));
     }
 
     /** Whether a price beside open, high and low ends a bar. In a ticker, these three are those of the day so far. */
     private boolean isBar(Row first) {
-        String time = first.text(column(Role.TIME));
-        return Stream.of(Role.PRICE, Role.OPEN, Role.HIGH, Role.LOW).allMatch(this::has)
+        String time = first.text(column(ColumnRole.TIME));
+        return Stream.of(ColumnRole.PRICE, ColumnRole.OPEN, ColumnRole.HIGH, ColumnRole.LOW)
+                        .allMatch(this::has)
                 && (DateText.isDate(time)
-                        || (!has(Role.BID)
-                                && column(Role.PRICE) == column(Role.LOW) + 1
+                        || (!has(ColumnRole.BID)
+                                && column(ColumnRole.PRICE) == column(ColumnRole.LOW) + 1
                                 && time.matches("(.*[ T])?\\d+:\\d\\d(:00(\\.0+)?)?")));
     }
 
     private void chooseKind(boolean priceEndsBar) {
         if (priceEndsBar) {
-            move(Role.PRICE, Role.CLOSE);
+            move(ColumnRole.PRICE, ColumnRole.CLOSE);
         }
-        if (has(Role.PRICE) || (has(Role.BID) && !has(Role.OPEN))) {
+        if (has(ColumnRole.PRICE) || (has(ColumnRole.BID) && !has(ColumnRole.OPEN))) {
             OF_BARS.forEach(role -> columns[role.ordinal()] = NONE);
         }
-        if (has(Role.CLOSE) || (!has(Role.PRICE) && has(Role.BID))) {
-            Stream.of(Role.KIND, Role.ID, Role.CONDITIONS).forEach(role -> columns[role.ordinal()] = NONE);
+        if (has(ColumnRole.CLOSE) || (!has(ColumnRole.PRICE) && has(ColumnRole.BID))) {
+            Stream.of(ColumnRole.KIND, ColumnRole.ID, ColumnRole.CONDITIONS)
+                    .forEach(role -> columns[role.ordinal()] = NONE);
         }
     }
 
@@ -191,7 +196,7 @@ final class Layout {
                 || isNear(roughly(first, amount), roughly(first, volume) * roughly(first, plainNames.indexOf("price")));
     }
 
-    private void move(Role from, Role to) {
+    private void move(ColumnRole from, ColumnRole to) {
         int column = column(from);
         columns[from.ordinal()] = NONE;
         take(to, column, 0);
@@ -201,14 +206,15 @@ final class Layout {
         if (book) {
             problems.add("the rows are levels of an order book");
         }
-        if (!has(Role.TIME)) {
+        if (!has(ColumnRole.TIME)) {
             problems.add("no column has the time");
         }
-        if (Stream.of(Role.PRICE, Role.CLOSE, Role.BID, Role.ASK, Role.SPLIT).noneMatch(this::has)) {
+        if (Stream.of(ColumnRole.PRICE, ColumnRole.CLOSE, ColumnRole.BID, ColumnRole.ASK, ColumnRole.SPLIT)
+                .noneMatch(this::has)) {
             problems.add("no column has the price");
         }
-        int price = column(Role.PRICE);
-        int size = column(Role.SIZE);
+        int price = column(ColumnRole.PRICE);
+        int size = column(ColumnRole.SIZE);
         if (guessed
                 && !first.hasNames()
                 && names.size() <= 4
@@ -229,11 +235,11 @@ final class Layout {
     /** The kind of the rows and their columns, in the form of {@code --columns}. */
     @Override
     public String toString() {
-        String withoutPrice = has(Role.BID) || has(Role.ASK) ? "quotes" : "splits";
-        String kind = has(Role.CLOSE)
+        String withoutPrice = has(ColumnRole.BID) || has(ColumnRole.ASK) ? "quotes" : "splits";
+        String kind = has(ColumnRole.CLOSE)
                 ? "bars"
-                : !has(Role.PRICE) ? withoutPrice : has(Role.BID) ? "trades and quotes" : "trades";
-        String used = Arrays.stream(Role.values())
+                : !has(ColumnRole.PRICE) ? withoutPrice : has(ColumnRole.BID) ? "trades and quotes" : "trades";
+        String used = Arrays.stream(ColumnRole.values())
                 .filter(this::has)
                 .map(role -> role + "=" + (name(role).isEmpty() ? column(role) + 1 : name(role))
                         + (impliedDecimals(role) == 0 ? "" : "/" + Decimals.power(impliedDecimals(role))))

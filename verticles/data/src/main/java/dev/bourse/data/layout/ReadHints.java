@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * What the user knows about files. All that is empty is found from their content and their names.
  *
- * @param columns see {@link Role#parseColumns}
+ * @param columns see {@link ColumnRole#parseColumns}
  * @param symbol symbol of rows that have none
  * @param zone zone of times that have none
  * @param date date of times of day
@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param calendar gives the start of a date without a time, if no zone is set
  */
 public record ReadHints(
-        Map<Role, String> columns,
+        Map<ColumnRole, String> columns,
         Optional<String> symbol,
         Optional<ZoneId> zone,
         Optional<LocalDate> date,

@@ -40,7 +40,8 @@ public final class RowReader {
             layout = survey.layoutOf(first);
             times = survey.times(layout);
             ticks = new RowTicks(layout, new NumberText(survey.mark()), notes);
-            hasReceiveTime = layout.has(Role.TIME) && layout.name(Role.TIME).equals(Row.RECEIVED);
+            hasReceiveTime =
+                    layout.has(ColumnRole.TIME) && layout.name(ColumnRole.TIME).equals(Row.RECEIVED);
         }
     }
 
@@ -75,7 +76,7 @@ public final class RowReader {
                 return RecordVerdict.BLANK;
             }
             if (row.toString().equals(String.join(",", row.names()))
-                    || FURTHER_HEADERS.contains(row.text(shape.layout.column(Role.TIME)))) {
+                    || FURTHER_HEADERS.contains(row.text(shape.layout.column(ColumnRole.TIME)))) {
                 return RecordVerdict.HEADER;
             }
             throw invalid;
@@ -105,13 +106,14 @@ public final class RowReader {
     }
 
     private int symbol(Layout layout, Row row) {
-        int column = layout.column(Role.SYMBOL);
-        if (column != Layout.NONE && !row.has(layout.column(Role.SUFFIX))) {
+        int column = layout.column(ColumnRole.SYMBOL);
+        if (column != Layout.NONE && !row.has(layout.column(ColumnRole.SUFFIX))) {
             return symbol(row.bytes(), row.from(column), row.to(column));
         }
         byte[] bytes = column == Layout.NONE
                 ? symbolBytes
-                : (row.text(column) + "." + row.text(layout.column(Role.SUFFIX))).getBytes(StandardCharsets.UTF_8);
+                : (row.text(column) + "." + row.text(layout.column(ColumnRole.SUFFIX)))
+                        .getBytes(StandardCharsets.UTF_8);
         return symbol(bytes, 0, bytes.length);
     }
 
@@ -136,15 +138,17 @@ public final class RowReader {
         shape.described = true;
         Layout layout = shape.layout;
         notes.accept(layout.toString());
-        notes.accept(shape.times.form() + ": '" + row.text(layout.column(Role.TIME)) + "' is "
+        notes.accept(shape.times.form() + ": '" + row.text(layout.column(ColumnRole.TIME)) + "' is "
                 + Instant.EPOCH.plusNanos(nanos));
-        if (!layout.has(Role.SYMBOL)) {
+        if (!layout.has(ColumnRole.SYMBOL)) {
             notes.accept("no column has the symbol, it is " + symbolOfFile + " (--symbol)");
         }
-        if (layout.has(Role.CLOSE)) {
+        if (layout.has(ColumnRole.CLOSE)) {
             notes.accept(
                     "all prices of a bar get its time, so shorter bars have no meaning, and trades are not counted");
-        } else if (layout.has(Role.PRICE) && !layout.has(Role.SIZE) && !layout.has(Role.SIGNED_SIZE)) {
+        } else if (layout.has(ColumnRole.PRICE)
+                && !layout.has(ColumnRole.SIZE)
+                && !layout.has(ColumnRole.SIGNED_SIZE)) {
             notes.accept("no column has the size, so all volumes are 0");
         }
     }

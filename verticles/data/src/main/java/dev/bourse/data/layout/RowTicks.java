@@ -60,16 +60,16 @@ final class RowTicks {
         if (words.isBroken(row)) {
             return RecordVerdict.BROKEN_TRADE;
         }
-        if (has(row, Role.SPLIT)) {
-            split(row.text(layout.column(Role.SPLIT)));
+        if (has(row, ColumnRole.SPLIT)) {
+            split(row.text(layout.column(ColumnRole.SPLIT)));
         } else if (kind == TickFlags.SPLIT) {
-            split(row.text(layout.column(Role.PRICE))
-                    + (has(row, Role.SIZE) ? ":" + row.text(layout.column(Role.SIZE)) : ""));
+            split(row.text(layout.column(ColumnRole.PRICE))
+                    + (has(row, ColumnRole.SIZE) ? ":" + row.text(layout.column(ColumnRole.SIZE)) : ""));
         }
         quote(row);
-        if (layout.has(Role.CLOSE)) {
+        if (layout.has(ColumnRole.CLOSE)) {
             bar(row);
-        } else if (kind != TickFlags.SPLIT && (count == 0 || has(row, Role.PRICE))) {
+        } else if (kind != TickFlags.SPLIT && (count == 0 || has(row, ColumnRole.PRICE))) {
             trade(row, kind);
         }
         return RecordVerdict.ACCEPTED;
@@ -92,7 +92,7 @@ final class RowTicks {
                     ? new InvalidRow(RecordVerdict.TRUNCATED, "the row has fewer than " + columns + " values")
                     : new InvalidRow(RecordVerdict.MALFORMED, "the row has more than " + columns + " values");
         }
-        if (words.isSet(row, Role.SUSPICIOUS)) {
+        if (words.isSet(row, ColumnRole.SUSPICIOUS)) {
             throw new InvalidRow(RecordVerdict.SUSPICIOUS, "the vendor marks the row as suspicious");
         }
     }
@@ -106,28 +106,32 @@ final class RowTicks {
         for (int index = count - 1; index >= 0 && TickFlags.isQuote(ticks[index].flags); index--) {
             ticks[index].id = id;
         }
-        FileTick tick = priced(row, Role.PRICE, TickFlags.isQuote(kind) ? kind : kind | words.flags(row));
+        FileTick tick = priced(row, ColumnRole.PRICE, TickFlags.isQuote(kind) ? kind : kind | words.flags(row));
         tick.id = id;
-        if (layout.has(Role.SIGNED_SIZE)) {
-            size(row, Role.SIGNED_SIZE, tick);
+        if (layout.has(ColumnRole.SIGNED_SIZE)) {
+            size(row, ColumnRole.SIGNED_SIZE, tick);
             tick.flags |= tick.size < 0 ? TickFlags.SELL : TickFlags.BUY;
             tick.size = Math.abs(tick.size);
-        } else if (layout.has(Role.SIZE)) {
-            size(row, Role.SIZE, tick);
+        } else if (layout.has(ColumnRole.SIZE)) {
+            size(row, ColumnRole.SIZE, tick);
         }
     }
 
     /** An empty cell leaves its side as it was. A price of 0 without a size means that the side has no orders. */
     private void quote(Row row) {
-        if (has(row, Role.BID)) {
-            side(row, Role.BID, Role.BID_SIZE, TickFlags.BID | (has(row, Role.ASK) ? TickFlags.ASK_FOLLOWS : 0));
+        if (has(row, ColumnRole.BID)) {
+            side(
+                    row,
+                    ColumnRole.BID,
+                    ColumnRole.BID_SIZE,
+                    TickFlags.BID | (has(row, ColumnRole.ASK) ? TickFlags.ASK_FOLLOWS : 0));
         }
-        if (has(row, Role.ASK)) {
-            side(row, Role.ASK, Role.ASK_SIZE, TickFlags.ASK);
+        if (has(row, ColumnRole.ASK)) {
+            side(row, ColumnRole.ASK, ColumnRole.ASK_SIZE, TickFlags.ASK);
         }
     }
 
-    private void side(Row row, Role price, Role size, int flags) {
+    private void side(Row row, ColumnRole price, ColumnRole size, int flags) {
         FileTick tick = priced(row, price, flags);
         if (has(row, size)) {
             size(row, size, tick);
@@ -138,27 +142,30 @@ final class RowTicks {
     /** A rising bar has its low before its high. The close has the whole volume. */
     private void bar(Row row) {
         int first = count;
-        BigDecimal close = price(row, Role.CLOSE);
-        BigDecimal open = layout.has(Role.OPEN) ? price(row, Role.OPEN) : close;
-        if ((layout.has(Role.HIGH) && price(row, Role.HIGH).compareTo(open.max(close)) < 0)
-                || (layout.has(Role.LOW) && price(row, Role.LOW).compareTo(open.min(close)) > 0)) {
+        BigDecimal close = price(row, ColumnRole.CLOSE);
+        BigDecimal open = layout.has(ColumnRole.OPEN) ? price(row, ColumnRole.OPEN) : close;
+        if ((layout.has(ColumnRole.HIGH) && price(row, ColumnRole.HIGH).compareTo(open.max(close)) < 0)
+                || (layout.has(ColumnRole.LOW) && price(row, ColumnRole.LOW).compareTo(open.min(close)) > 0)) {
             throw new InvalidRow(
                     RecordVerdict.PRICE_RANGE,
                     "open and close are not between low and high."
                             + " If the columns have another order, name them with --columns");
         }
         boolean rising = close.compareTo(open) >= 0;
-        for (Role role : List.of(Role.OPEN, rising ? Role.LOW : Role.HIGH, rising ? Role.HIGH : Role.LOW)) {
+        for (ColumnRole role : List.of(
+                ColumnRole.OPEN,
+                rising ? ColumnRole.LOW : ColumnRole.HIGH,
+                rising ? ColumnRole.HIGH : ColumnRole.LOW)) {
             if (layout.has(role)) {
                 priced(row, role, TickFlags.NO_VOLUME);
             }
         }
-        FileTick last = priced(row, Role.CLOSE, TickFlags.NO_COUNT);
-        if (has(row, Role.SIZE)) {
-            size(row, Role.SIZE, last);
+        FileTick last = priced(row, ColumnRole.CLOSE, TickFlags.NO_COUNT);
+        if (has(row, ColumnRole.SIZE)) {
+            size(row, ColumnRole.SIZE, last);
         }
         // With ids, a bar counts once if two files overlap.
-        for (int index = first; index < count && layout.has(Role.OPEN); index++) {
+        for (int index = first; index < count && layout.has(ColumnRole.OPEN); index++) {
             ticks[index].id = (long) index - count;
         }
     }
@@ -200,21 +207,21 @@ final class RowTicks {
         return ratio.multiply(BigDecimal.valueOf(denominator)).setScale(0, RoundingMode.HALF_UP);
     }
 
-    private BigDecimal price(Row row, Role role) {
+    private BigDecimal price(Row row, ColumnRole role) {
         return BigDecimal.valueOf(units(row, role, true), decimals(role));
     }
 
-    private FileTick priced(Row row, Role role, int flags) {
+    private FileTick priced(Row row, ColumnRole role, int flags) {
         FileTick tick = next(flags);
         tick.price = units(row, role, true);
         tick.priceDecimals = decimals(role);
         return tick;
     }
 
-    private void size(Row row, Role role, FileTick tick) {
+    private void size(Row row, ColumnRole role, FileTick tick) {
         tick.size = units(row, role, false);
         tick.sizeDecimals = decimals(role);
-        if (tick.size < 0 && role != Role.SIGNED_SIZE) {
+        if (tick.size < 0 && role != ColumnRole.SIGNED_SIZE) {
             throw new InvalidRow(
                     RecordVerdict.SIZE_RANGE,
                     role + ": '" + row.text(layout.column(role))
@@ -222,7 +229,7 @@ final class RowTicks {
         }
     }
 
-    private long units(Row row, Role role, boolean isPrice) {
+    private long units(Row row, ColumnRole role, boolean isPrice) {
         long units = layout.has(role) ? numbers.read(row, layout.column(role)) : Digits.NOT_A_NUMBER;
         if (Digits.isFault(units)
                 || Math.abs(units) > Instrument.MAX_PRICE
@@ -237,7 +244,7 @@ final class RowTicks {
         return units;
     }
 
-    private int decimals(Role role) {
+    private int decimals(ColumnRole role) {
         return numbers.decimals() + layout.impliedDecimals(role);
     }
 
@@ -252,7 +259,7 @@ final class RowTicks {
         return tick;
     }
 
-    private boolean has(Row row, Role role) {
+    private boolean has(Row row, ColumnRole role) {
         return !Words.isNull(row, layout.column(role));
     }
 }

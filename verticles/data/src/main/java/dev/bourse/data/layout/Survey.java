@@ -23,8 +23,8 @@ public final class Survey {
     private static final int SAMPLE = 200;
     private static final int MOST_UNUSABLE = 100_000;
     private static final int MOST_LAYOUTS = 1_000;
-    private static final List<Role> NUMBERS =
-            Stream.concat(Role.PRICES.stream(), Role.SIZES.stream()).toList();
+    private static final List<ColumnRole> NUMBERS =
+            Stream.concat(ColumnRole.PRICES.stream(), ColumnRole.SIZES.stream()).toList();
 
     private final FileName file;
     private final ReadHints hints;
@@ -50,12 +50,12 @@ public final class Survey {
         if (!layout.isUsable()) {
             return ++unusable < MOST_UNUSABLE;
         }
-        for (Role role : List.of(Role.DATE, Role.TIME)) {
+        for (ColumnRole role : List.of(ColumnRole.DATE, ColumnRole.TIME)) {
             String text = row.text(layout.column(role));
             needsOrder |= DateText.needsOrder(text);
             DateText.orderOf(text).ifPresent(order -> orders.merge(order, 1, Integer::sum));
         }
-        clock.add(row.text(layout.column(Role.TIME)));
+        clock.add(row.text(layout.column(ColumnRole.TIME)));
         NUMBERS.stream()
                 .filter(layout::has)
                 .map(role -> row.text(layout.column(role)))
@@ -69,7 +69,7 @@ public final class Survey {
         }
         return (needsOrder && order().isEmpty())
                 || (needsMark && mark().isEmpty())
-                || (layout.has(Role.DATE) && hints.timeUnit().isEmpty() && clock.isOpen());
+                || (layout.has(ColumnRole.DATE) && hints.timeUnit().isEmpty() && clock.isOpen());
     }
 
     /** Whether time runs backwards in the first rows. Rows of the same time are then in reverse order too. */

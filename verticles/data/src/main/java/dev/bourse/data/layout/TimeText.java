@@ -60,8 +60,8 @@ final class TimeText {
         this.unit = hints.timeUnit().or(layout.known()::timeUnit);
         this.zone = hints.zone().orElse(layout.known().zone());
         this.rules = zone.getRules();
-        boolean dated = layout.has(Role.DATE) || dateOfFile.isPresent();
-        this.clockDigits = dated && unit.isEmpty() ? clock.digits(layout.has(Role.DATE)) : 0;
+        boolean dated = layout.has(ColumnRole.DATE) || dateOfFile.isPresent();
+        this.clockDigits = dated && unit.isEmpty() ? clock.digits(layout.has(ColumnRole.DATE)) : 0;
     }
 
     /** @throws InvalidRow if the row has no valid time, or if it has two readings */
@@ -85,7 +85,7 @@ final class TimeText {
     }
 
     private long parse(Row row) {
-        select(row, Role.TIME);
+        select(row, ColumnRole.TIME);
         int digits = digitsAhead();
         boolean number = digits > 0
                 && (at + digits == end || (bytes[at + digits] != '-' && Digits.decimalsOf(bytes, at, end) >= 0));
@@ -138,7 +138,7 @@ final class TimeText {
         Unit used = unit.orElse(length <= 11 ? Unit.S : length <= 14 ? Unit.MS : length <= 17 ? Unit.US : Unit.NS);
         long nanos = Math.multiplyExact(take(length), used.nanos) + fraction(used.nanos);
         require(at == end);
-        if (nanos < DAY_SECONDS * SECOND && (dateOfFile.isPresent() || layout.has(Role.DATE))) {
+        if (nanos < DAY_SECONDS * SECOND && (dateOfFile.isPresent() || layout.has(ColumnRole.DATE))) {
             LocalDate day = dateOfRow(row);
             at = end;
             return inZone(row, day, nanos);
@@ -148,12 +148,12 @@ final class TimeText {
     }
 
     private LocalDate dateOfRow(Row row) {
-        if (!layout.has(Role.DATE)) {
+        if (!layout.has(ColumnRole.DATE)) {
             return dateOfFile.orElseThrow(() -> invalid(row, RecordVerdict.TIME, "has no date, set it with --date"));
         }
-        select(row, Role.DATE);
+        select(row, ColumnRole.DATE);
         readDate();
-        select(row, Role.TIME);
+        select(row, ColumnRole.TIME);
         return date;
     }
 
@@ -252,7 +252,7 @@ final class TimeText {
         return value;
     }
 
-    private void select(Row row, Role role) {
+    private void select(Row row, ColumnRole role) {
         bytes = row.bytes();
         at = row.from(layout.column(role));
         end = row.to(layout.column(role));
@@ -293,7 +293,7 @@ final class TimeText {
     }
 
     private InvalidRow invalid(Row row, RecordVerdict verdict, String problem) {
-        String text = row.text(layout.column(Role.DATE)) + " " + row.text(layout.column(Role.TIME));
+        String text = row.text(layout.column(ColumnRole.DATE)) + " " + row.text(layout.column(ColumnRole.TIME));
         return new InvalidRow(verdict, "'" + text.strip() + "' " + problem);
     }
 }

@@ -44,7 +44,7 @@ final class Words {
 
     /** {@link TickFlags}, {@link #BOOK} or {@link #REFERENCE}. Some venues put the side or the order type here. */
     int kind(Row row) {
-        return switch (word(row, Role.KIND)) {
+        return switch (word(row, ColumnRole.KIND)) {
             case "",
                     "trade",
                     "t",
@@ -74,27 +74,27 @@ final class Words {
     }
 
     private int unknownKind(Row row) {
-        throw unknown(row, Role.KIND, "trade, quote, bid, ask, cancel and split");
+        throw unknown(row, ColumnRole.KIND, "trade, quote, bid, ask, cancel and split");
     }
 
     /** The {@link TickFlags} of the aggressor and of the sale conditions. */
     int flags(Row row) {
-        int taker = side(row, Role.SIDE);
-        int maker = taker == 0 ? side(row, Role.MAKER_SIDE) : 0;
+        int taker = side(row, ColumnRole.SIDE);
+        int maker = taker == 0 ? side(row, ColumnRole.MAKER_SIDE) : 0;
         return (maker == 0 ? taker : maker ^ (TickFlags.BUY | TickFlags.SELL)) | conditions(row);
     }
 
     /** Whether the row is a trade that was cancelled, or the tape's record of a cancellation or correction. */
     boolean isBroken(Row row) {
-        return isSet(row, Role.CANCELLED)
-                || switch (word(row, Role.CORRECTION)) {
+        return isSet(row, ColumnRole.CANCELLED)
+                || switch (word(row, ColumnRole.CORRECTION)) {
                     case "", "0", "00", "1", "01" -> false;
                     case "7", "07", "8", "08", "10", "11", "12" -> true;
-                    default -> throw unknown(row, Role.CORRECTION, "0, 1, 7, 8, 10, 11 and 12");
+                    default -> throw unknown(row, ColumnRole.CORRECTION, "0, 1, 7, 8, 10, 11 and 12");
                 };
     }
 
-    boolean isSet(Row row, Role role) {
+    boolean isSet(Row row, ColumnRole role) {
         return switch (word(row, role)) {
             case "", "0", "false", "f", "no", "n" -> false;
             case "1", "true", "t", "yes", "y" -> true;
@@ -104,7 +104,7 @@ final class Words {
 
     /** See {@link FileTick#id}. Vendors write 0 or a word for null if a trade has no id. */
     long id(Row row) {
-        int column = layout.column(Role.ID);
+        int column = layout.column(ColumnRole.ID);
         if (isNull(row, column)) {
             return FileTick.NO_ID;
         }
@@ -126,13 +126,13 @@ final class Words {
                         && row.text(column).matches("(?i)nan|null|none|n/?a"));
     }
 
-    private int side(Row row, Role role) {
+    private int side(Row row, ColumnRole role) {
         return switch (word(row, role)) {
             case "buy", "b", "bid", "buyer", "1", "true" -> TickFlags.BUY;
             case "sell", "s", "ask", "a", "seller", "-1", "2", "false" -> TickFlags.SELL;
             case "", "unknown", "n", "-" -> 0;
             case "0" -> {
-                if (role == Role.MAKER_SIDE) {
+                if (role == ColumnRole.MAKER_SIDE) {
                     yield TickFlags.SELL;
                 }
                 notes.accept("a side of 0 is unknown, and 1 is a buy. If 0 is a buy, name the column as maker-side");
@@ -143,15 +143,15 @@ final class Words {
     }
 
     private int conditions(Row row) {
-        String mask = word(row, Role.CONDITION_MASK);
+        String mask = word(row, ColumnRole.CONDITION_MASK);
         if (!mask.isEmpty()) {
             try {
                 return SaleConditions.ofMask(Integer.parseUnsignedInt(mask, 16));
             } catch (NumberFormatException invalid) {
-                throw unknown(row, Role.CONDITION_MASK, "hexadecimal numbers");
+                throw unknown(row, ColumnRole.CONDITION_MASK, "hexadecimal numbers");
             }
         }
-        int column = layout.column(Role.CONDITIONS);
+        int column = layout.column(ColumnRole.CONDITIONS);
         if (isNull(row, column)) {
             return 0;
         }
@@ -177,7 +177,7 @@ final class Words {
         return codes == 0 || (letters > 0 && codes <= 4);
     }
 
-    private String word(Row row, Role role) {
+    private String word(Row row, ColumnRole role) {
         int column = layout.column(role);
         if (isNull(row, column)) {
             return "";
@@ -194,7 +194,7 @@ final class Words {
         return word.lowerCase;
     }
 
-    private InvalidRow unknown(Row row, Role role, String allowed) {
+    private InvalidRow unknown(Row row, ColumnRole role, String allowed) {
         return new InvalidRow(
                 RecordVerdict.UNKNOWN_MESSAGE,
                 role + ": '" + row.text(layout.column(role)) + "' is not allowed; allowed are " + allowed

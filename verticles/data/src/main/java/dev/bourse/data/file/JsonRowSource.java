@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  * The rows of a file with JSON: one value per line, or a document. Jackson parses it, because DuckDB keeps only 17
  * digits of a number. One line, or one element of the outermost array, is in memory at a time.
  */
-final class JsonRows implements RowSource {
+final class JsonRowSource implements RowSource {
     /** Recorders put the time of arrival before a message. */
     private static final Pattern START = Pattern.compile("\\s*(?:(\\d[-\\d:.TZ]*) )?(?=[{\\[])");
 
@@ -35,7 +35,7 @@ final class JsonRows implements RowSource {
     private long number;
     private boolean wanted;
 
-    JsonRows(SourceFile file) {
+    JsonRowSource(SourceFile file) {
         this.file = file;
         String head = file.headText().strip();
         String first = head.lines().findFirst().orElse("").strip();

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** The meaning of a column, with its usual names. If a table has several of the names, the first one wins. */
-public enum Role {
+public enum ColumnRole {
     TIME("timestamp tsevent siptimestamp tradetime transacttime transactiontime opentime datetime time unix ts"
             + " windowstart starttime start eventtime exchangetime gmttime localtime timemsc epoch createdat t"),
     /** The date of a time of day. */
@@ -46,12 +46,12 @@ public enum Role {
     LOW("low lowprice pricelow l"),
     CLOSE("close closeprice priceclose closelast c");
 
-    static final List<Role> PRICES = List.of(PRICE, BID, ASK, OPEN, HIGH, LOW, CLOSE);
-    static final List<Role> SIZES = List.of(SIZE, SIGNED_SIZE, BID_SIZE, ASK_SIZE);
+    static final List<ColumnRole> PRICES = List.of(PRICE, BID, ASK, OPEN, HIGH, LOW, CLOSE);
+    static final List<ColumnRole> SIZES = List.of(SIZE, SIGNED_SIZE, BID_SIZE, ASK_SIZE);
 
     private final String usualNames;
 
-    Role(String usualNames) {
+    ColumnRole(String usualNames) {
         this.usualNames = usualNames;
     }
 
@@ -61,12 +61,12 @@ public enum Role {
      *
      * @throws IllegalArgumentException if a role is unknown
      */
-    public static Map<Role, String> parseColumns(String list) {
-        Map<Role, String> columns = new EnumMap<>(Role.class);
+    public static Map<ColumnRole, String> parseColumns(String list) {
+        Map<ColumnRole, String> columns = new EnumMap<>(ColumnRole.class);
         for (String entry : list.isBlank() ? new String[0] : list.split(",", -1)) {
             String[] parts = entry.split("=", 2);
             String name = plain(parts[0]);
-            Role role = Arrays.stream(values())
+            ColumnRole role = Arrays.stream(values())
                     .filter(known -> parts.length == 2)
                     .filter(known -> plain(known.name()).equals(name)
                             || known.usualNames().contains(name))
