@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 abstract class LiveFeed implements Feed {
     private static final Logger LOG = LoggerFactory.getLogger(LiveFeed.class);
     /** Maximum time that a tick may be ahead of the clock. */
-    private static final long AHEAD_MILLIS = 60_000;
+    static final long AHEAD_MILLIS = 60_000;
 
     private static final int MOST_VENDORS = 1_000;
 

@@ -75,7 +75,8 @@ final class VenueSession implements VenueConnection.Listener {
                 "venue.trades.recovered", "Missing trades that were fetched from a venue", "venue", venue);
         missed = telemetry.counter("venue.trades.missed", "Missing trades that could not be fetched", "venue", venue);
         trades = new TradeSequence(after.mark(listing.symbol()), after.mark(timeMark()), this::missed);
-        market = new VenueMarket(instrument, trades, feed.counters());
+        market = new VenueMarket(
+                instrument, trades, feed.counters(), () -> feed.node().clock().millis() + LiveFeed.AHEAD_MILLIS);
         snapshot = feed.venue().snapshot(listing.symbol());
         tradeRepair = new Repair();
         bookRepair = new Repair();

@@ -14,6 +14,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -26,11 +27,14 @@ public final class VenueMarket {
     private final Instrument instrument;
     private final TradeSequence trades;
     private final RecordCounters counters;
+    private final LongSupplier latest;
     private final VenueBook book = new VenueBook();
     private List<Level> quotedBid = List.of();
     private List<Level> quotedAsk = List.of();
 
-    public VenueMarket(Instrument instrument, TradeSequence trades, RecordCounters counters) {
+    /** @param latest the latest time that a tick may have now, in milliseconds since 1970 */
+    public VenueMarket(Instrument instrument, TradeSequence trades, RecordCounters counters, LongSupplier latest) {
+        this.latest = latest;
         this.instrument = instrument;
         this.trades = trades;
         this.counters = counters;
@@ -121,6 +125,11 @@ public final class VenueMarket {
 
     /** Null if a number is out of range, which counts as a rejection. */
     private @Nullable LiveTick tick(long time, Level level, int flags) {
+        if (time > latest.getAsLong()) {
+            // All further ticks would be late.
+            count(RecordVerdict.TIME_RANGE, instrument.symbol() + " at the time " + time);
+            return null;
+        }
         BigDecimal price = scaled(level.price(), instrument.priceDecimals());
         BigDecimal size = scaled(level.size(), instrument.sizeDecimals());
         boolean priceFits = fits(price.abs(), Instrument.MAX_PRICE);

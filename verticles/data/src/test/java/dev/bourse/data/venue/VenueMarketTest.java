@@ -30,11 +30,13 @@ import org.junit.jupiter.api.Test;
 final class VenueMarketTest {
     private static final Listing LISTING = new Listing("BTC/USD", new BigDecimal("0.1"), new BigDecimal("1e-8"));
 
+    private static final long LATEST = 1_800_000_000_000L;
+
     private final List<String> events = new ArrayList<>();
     private final TradeSequence trades =
             new TradeSequence(10, 1_000, (first, last) -> events.add("missed " + first + "-" + last));
-    private final VenueMarket market =
-            new VenueMarket(new Instrument(1, "A", 0, 0, 1, 1, 0), trades, new RecordCounters(RejectionListener.NONE));
+    private final VenueMarket market = new VenueMarket(
+            new Instrument(1, "A", 0, 0, 1, 1, 0), trades, new RecordCounters(RejectionListener.NONE), () -> LATEST);
 
     @Test
     void tradesAndQuotesWaitUntilAGapIsFilled() {
@@ -45,6 +47,13 @@ final class VenueMarketTest {
         receive(trade(13), levels(false, 4, 8, new Unchecked()), levels(false, 6, 8, new Unchecked()));
 
         assertThat(events).containsExactly("trade 11", "trade 12", "trade 13", "trade 14", "quote 5 7", "quote 6 7");
+    }
+
+    @Test
+    void aTradeFromTheFutureIsRejected() {
+        receive(new Trade(11, LATEST + 1, BigDecimal.ONE, BigDecimal.ONE, true), trade(12));
+
+        assertThat(events).containsExactly("trade 12");
     }
 
     @Test
