@@ -195,7 +195,7 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
         order.bid = prices.bid();
         order.ask = prices.ask();
         orders.put(order.id, order);
-        batch.change(order);
+        batch.accept(order);
     }
 
     @Override

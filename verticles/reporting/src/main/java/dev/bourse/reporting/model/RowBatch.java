@@ -45,11 +45,13 @@ public final class RowBatch {
             Long.class,
             Long.class,
             String.class);
+    private final Set<ReportedOrder> accepted = new LinkedHashSet<>();
     private final Set<ReportedOrder> orders = new LinkedHashSet<>();
     private final Map<AccountAsset, Long> balances = new HashMap<>();
     private final Map<InstrumentMinute, MinuteCandle> candles = new LinkedHashMap<>();
     private final Set<Long> days = new TreeSet<>();
     private Optional<Rows> statedBalances = Optional.empty();
+    private Optional<Rows> acceptedRows = Optional.empty();
     private Optional<Rows> orderRows = Optional.empty();
     private long statedOutput;
     private long output;
@@ -94,7 +96,7 @@ public final class RowBatch {
 
     /** The number of changed orders and new executions. */
     public int size() {
-        return orders.size() + executions.size() + transfers.size();
+        return accepted.size() + orders.size() + executions.size() + transfers.size();
     }
 
     /** The days of all rows, in days since 1970 UTC. */
@@ -130,12 +132,17 @@ public final class RowBatch {
         return statedBalances;
     }
 
-    /** New and changed orders, with their values at the end of the batch. */
+    /** Orders that were accepted in this batch, with their values at its end. */
+    public Rows acceptedOrders() {
+        return acceptedRows.orElseThrow();
+    }
+
+    /** Other orders that have changed, with their values at the end of the batch. */
     public Rows orders() {
         return orderRows.orElseThrow();
     }
 
-    private Rows copyOrders() {
+    private static Rows copy(Set<ReportedOrder> orders) {
         Rows rows = new Rows(
                 Long.class,
                 Long.class,
@@ -185,7 +192,8 @@ public final class RowBatch {
     /** Ends the batch. Its orders may change again afterwards. */
     void seal(long ofLastOutput) {
         checksum = ofLastOutput;
-        orderRows = Optional.of(copyOrders());
+        orderRows = Optional.of(copy(orders));
+        acceptedRows = Optional.of(copy(accepted));
     }
 
     void state(Rows allBalances) {
@@ -194,8 +202,15 @@ public final class RowBatch {
         days.add(Math.floorDiv(time, DAY));
     }
 
+    void accept(ReportedOrder order) {
+        accepted.add(order);
+        change(order);
+    }
+
     void change(ReportedOrder order) {
-        orders.add(order);
+        if (!accepted.contains(order)) {
+            orders.add(order);
+        }
         days.add(Math.floorDiv(order.created, DAY));
     }
 

@@ -26,11 +26,15 @@ final class Statements {
         ON CONFLICT (id) DO NOTHING\
         """;
 
-    static final String PUT_ORDERS = """
+    static final String ADD_ORDERS = """
         INSERT INTO reporting.orders
         SELECT * FROM unnest($1::bigint[], $2::bigint[], $3::int[], $4::int[], $5::boolean[], $6::text[],
           $7::bigint[], $8::bigint[], $9::bigint[], $10::bigint[], $11::bigint[], $12::bigint[], $13::boolean[],
           $14::bigint[], $15::text[])
+        """;
+
+    /** Costs more than a plain insert, even without a conflict. */
+    static final String PUT_ORDERS = ADD_ORDERS + """
         ON CONFLICT (created, id) DO UPDATE SET price = excluded.price, quantity = excluded.quantity,
           filled = excluded.filled, value = excluded.value, resting = excluded.resting, ended = excluded.ended,
           reason = excluded.reason\

@@ -116,6 +116,7 @@ final class WriterConnection {
                     .preparedQuery(Statements.ADD_GAP)
                     .execute(Tuple.of(batch.before() + 1, batch.statedOutput(), batch.time())));
         });
+        add(sent, Statements.ADD_ORDERS, batch.acceptedOrders());
         add(sent, Statements.PUT_ORDERS, batch.orders());
         add(sent, Statements.ADD_EXECUTIONS, batch.executions());
         add(sent, Statements.ADD_TRANSFERS, batch.transfers());
