@@ -15,7 +15,7 @@
 
   <properties>
     <main.class>dev.bourse.standalone.StandaloneApplication</main.class>
-    <forkCount>3</forkCount>
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
