@@ -32,27 +32,13 @@ public final class HistorySql {
     /** Selects the rows of text files, with a column {@code day}. */
     public static String journals(HistoryTable table, List<String> paths, boolean fine) {
         String types = table.columns().stream()
-                .map(column ->
-                        quoted(column.name()) + ": " + quoted(isDecimal(column, fine) ? "VARCHAR" : column.type(fine)))
+                .map(column -> quoted(column.name()) + ": " + quoted(column.type(fine)))
                 .collect(Collectors.joining(", "));
-        String values = table.columns().stream()
-                .map(column -> isDecimal(column, fine) ? decimal(column.name()) : column.name())
-                .collect(Collectors.joining(", "));
-        return "SELECT make_timestamp(time)::DATE AS day, make_timestamp(time) AS time, " + values
+        return "SELECT make_timestamp(time)::DATE AS day, make_timestamp(time) AS time, " + names(table)
                 + " FROM read_csv(" + list(paths)
                 + ", auto_detect=false, header=false, delim='\t', quote='', escape='',"
                 + " comment='" + COMMENT + "', null_padding=true, columns={'time': 'BIGINT', " + types
                 + ", 'complete': 'VARCHAR'}) WHERE complete = " + quoted(COMPLETE);
-    }
-
-    private static boolean isDecimal(HistoryTable.Column column, boolean fine) {
-        return column.type(fine).equals(HistoryTable.Column.DECIMAL);
-    }
-
-    /** DuckDB reads a decimal of 64 bits much faster than one of 128, and nearly all values fit. */
-    private static String decimal(String text) {
-        return "coalesce(try_cast(%1$s AS DECIMAL(18,9))::%2$s, %1$s::%2$s) AS %1$s"
-                .formatted(text, HistoryTable.Column.DECIMAL);
     }
 
     /** Selects the rows of Parquet files, with a column {@code day} from the name of the folder. */
