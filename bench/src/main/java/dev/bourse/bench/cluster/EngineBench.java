@@ -46,7 +46,7 @@ public final class EngineBench {
         try (EmbeddedRedis redis = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp())
                         .start();
                 AnalysisProcesses processes = AnalysisProcesses.start(
-                        "1g",
+                        "2g",
                         List.of(
                                 "--classification.payload-folder=" + folder.resolve("payloads"),
                                 "--redis.url=" + redis.url()))) {
