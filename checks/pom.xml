@@ -23,7 +23,7 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- All modules with code. The architecture rules and the coverage report include only the modules in this list. -->
+  <!-- All modules with code. The coverage report includes only the modules in this list. -->
   <dependencies>
     <dependency>
       <groupId>dev.bourse</groupId>
