@@ -134,7 +134,7 @@ export class Bourse {
     return followPatterns(open, this.clock, channel, patterns, missed) as AsyncGenerator<ChannelItems[C]>;
   }
 
-  /** Market data for a page, which shows order books and trades of one instrument at a time. */
+  /** Market data for a page, with order books and trades of several instruments on one connection. */
   marketStream(listener: MarketStreamListener): MarketStream {
     return new MarketStream(channelAt(this.urlOf('/v1/marketdata/stream')), this.clock, listener);
   }

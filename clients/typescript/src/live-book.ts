@@ -1,3 +1,4 @@
+import { bookHash } from './book-hash.ts';
 import type { BookMessage, LevelText } from './types.ts';
 
 /** An order book that is updated by messages. The best level of each side is the first. */
@@ -5,6 +6,8 @@ export class LiveBook {
   /** Sequence of the last change, or undefined while there is no book. */
   sequence: number | undefined;
   phase = '';
+  tickSize = '1';
+  lotSize = '1';
   auction: BookMessage['auction'];
   bids: readonly LevelText[] = [];
   asks: readonly LevelText[] = [];
@@ -17,10 +20,21 @@ export class LiveBook {
     }
     this.sequence = message.sequence;
     this.phase = message.phase;
+    this.tickSize = message.tickSize ?? this.tickSize;
+    this.lotSize = message.lotSize ?? this.lotSize;
     this.auction = message.auction;
     this.bids = merged(isChange ? this.bids : [], message.bids, (left, right) => isLess(right, left));
     this.asks = merged(isChange ? this.asks : [], message.asks, isLess);
     return true;
+  }
+
+  /** Returns false if the message that was applied last has a hash of the core, and this book has another one. */
+  matches({ hash }: BookMessage): boolean {
+    if (hash === undefined) {
+      return true;
+    }
+    const sides = [this.bids, this.asks].map((levels) => levels.slice(0, hash.levels));
+    return bookHash(sides, this.tickSize, this.lotSize) === hash.value;
   }
 
   clear(): void {

@@ -23,7 +23,6 @@ export async function* followTrades(
     inbox.add('missed');
   };
   const stream: MarketStream = bourse.marketStream({
-    connected: () => stream.follow({ symbol }),
     trades: (trades) => (inbox.size < MOST_WAITING ? inbox.add(...trades) : missed()),
     subscribed: missed,
     missed,
@@ -67,14 +66,13 @@ export async function* followBooks(bourse: Bourse, symbol: string, depth: number
     stream.follow({ symbol, depth });
   };
   const stream: MarketStream = bourse.marketStream({
-    connected: follow,
     book: (message) => {
-      if (book.apply(message)) {
+      if (book.apply(message) && book.matches(message)) {
         const { sequence, time, phase } = message;
         inbox.clear();
         inbox.add({ symbol, phase, sequence, time, bids: levelsOf(book.bids), asks: levelsOf(book.asks) });
       } else if (book.sequence !== undefined) {
-        follow(); // A change is missing.
+        follow(); // A change is missing or wrong.
       }
     },
     refused: (problem) => inbox.fail(problem),

@@ -10,16 +10,18 @@ export interface Wanted {
 }
 
 export interface MarketStreamListener {
-  /** A new connection is open. It has no subscriptions and no key, so `follow` is needed. */
-  connected(): void;
+  /** A new connection is open. It has no key. The subscriptions are sent after this call. */
+  connected?(): void;
   book?(message: BookMessage): void;
-  trades?(trades: readonly Trade[]): void;
+  trades?(trades: readonly Trade[], symbol: string): void;
   /** All trades from now on arrive. Earlier ones are in `GET /v1/marketdata/trades`. */
-  subscribed?(): void;
+  subscribed?(symbol: string): void;
   /** The server left out trades because this side was slow. */
-  missed?(): void;
+  missed?(symbol: string): void;
   /** The server rejected a subscription. An unknown instrument is tried again. */
-  refused?(problem: Problem): void;
+  refused?(problem: Problem, symbol: string): void;
+  /** The answer to a ping is overdue, or it has arrived after all. */
+  stale?(isStale: boolean): void;
   /** The connection is lost. `isAbsent` is true if it never opened. */
   lost?(isAbsent: boolean): void;
 }
@@ -31,37 +33,47 @@ const NOT_CONNECTED = { type: 'problem', problem: { detail: 'Market data is not 
 /** Types of answers. Each request has one answer, in the order of the requests. */
 const ANSWERS: ReadonlySet<unknown> = new Set(['answer', 'problem', 'pong']);
 
-/** Order book and trades of one instrument, from the WebSocket of market data. It reconnects by itself. */
+/** A change of the subscriptions takes two messages, and the server allows 50 in a second. */
+const CHANGES_PER_SECOND = 20;
+const SECOND = 1_000;
+const UNLISTED_PAUSE = 2_500;
+
+/** Order books and trades from the WebSocket of market data. It reconnects and subscribes again by itself. */
 export class MarketStream {
   private readonly listener: MarketStreamListener;
+  private readonly clock: Clock;
   private readonly channel: ReconnectingChannel;
-  private wanted: Wanted | undefined;
+  private readonly wanted = new Map<string, Wanted>();
+  /** What this connection has requested. */
+  private readonly subscribed = new Map<string, Wanted>();
   private pending: Answered[] = [];
   private isOpen = false;
-  /** Subscription of this connection. Undefined also if the exchange does not list the instrument. */
-  private subscribed: Wanted | undefined;
+  private recentChanges = 0;
 
   constructor(open: OpenChannel, clock: Clock, listener: MarketStreamListener) {
     this.listener = listener;
+    this.clock = clock;
     this.channel = new ReconnectingChannel(open, clock, {
       opened: () => this.opened(),
       message: (message) => this.received(message),
       released: () => this.released(),
-      idle: () => this.idle(),
+      idle: () => this.isOpen && this.ping(),
     });
   }
 
-  /** Replaces the subscription. The whole book arrives first. */
-  follow(wanted: Wanted | undefined): void {
-    if (this.subscribed !== undefined) {
-      channelsOf(this.subscribed).forEach((channel) => this.request({ type: 'unsubscribe', ...channel }));
-    }
-    this.wanted = wanted;
-    if (this.isOpen) {
-      this.subscribe();
-    } else if (wanted !== undefined && !this.channel.isRunning) {
+  /** Adds an instrument, or replaces its subscription. The whole book arrives first. */
+  follow(wanted: Wanted): void {
+    this.wanted.set(wanted.symbol, { ...wanted });
+    if (this.channel.isRunning) {
+      this.reconcile();
+    } else {
       this.channel.start();
     }
+  }
+
+  unfollow(symbol: string): void {
+    this.wanted.delete(symbol);
+    this.reconcile();
   }
 
   /** Closes the connection. `follow` opens it again. */
@@ -76,50 +88,76 @@ export class MarketStream {
 
   private opened(): void {
     this.isOpen = true;
-    this.listener.connected();
+    this.listener.connected?.();
+    this.reconcile();
   }
 
   private released(): void {
     const { isOpen } = this;
     this.isOpen = false;
-    this.subscribed = undefined;
+    this.subscribed.clear();
     this.pending = [];
+    this.recentChanges = 0;
     this.listener.lost?.(!isOpen);
   }
 
-  /** Subscribes again to an instrument that was not listed, or else sends a ping. */
-  private idle(): void {
-    if (this.isOpen && this.wanted !== this.subscribed) {
-      this.subscribe();
-    } else if (this.isOpen) {
-      this.request({ type: 'ping' });
+  private ping(): void {
+    const cancel = this.later(SECOND, () => this.listener.stale?.(true));
+    this.request({ type: 'ping' }, () => {
+      cancel();
+      this.listener.stale?.(false);
+    });
+  }
+
+  /** Sends the differences between the wanted and the requested subscriptions, as fast as the server allows. */
+  private reconcile(): void {
+    for (const [symbol, old] of this.subscribed) {
+      if (old !== this.wanted.get(symbol) && this.takeChange()) {
+        this.subscribed.delete(symbol);
+        channelsOf(old).forEach((channel) => this.request({ type: 'unsubscribe', ...channel }));
+      }
+    }
+    for (const [symbol, wanted] of this.wanted) {
+      if (!this.subscribed.has(symbol) && this.takeChange()) {
+        this.subscribed.set(symbol, wanted);
+        for (const channel of channelsOf(wanted)) {
+          this.request({ type: 'subscribe', ...channel }, (answer) => this.answered(wanted, channel, answer));
+        }
+      }
     }
   }
 
-  /** The connection must be open. */
-  private subscribe(): void {
-    const { wanted } = this;
-    this.subscribed = wanted;
-    if (wanted === undefined) {
+  private takeChange(): boolean {
+    if (!this.isOpen || this.recentChanges >= CHANGES_PER_SECOND) {
+      return false;
+    }
+    this.recentChanges++;
+    this.later(SECOND, () => {
+      this.recentChanges--;
+      this.reconcile();
+    });
+    return true;
+  }
+
+  private answered(wanted: Wanted, { channel }: Message, { problem }: Message): void {
+    const { symbol } = wanted;
+    if (wanted !== this.wanted.get(symbol)) {
       return;
     }
-    for (const channel of channelsOf(wanted)) {
-      this.request({ type: 'subscribe', ...channel }, ({ problem }) => {
-        if (wanted !== this.wanted) {
-          return;
-        }
-        if (problem === undefined) {
-          if (channel['channel'] === 'trades') {
-            this.listener.subscribed?.();
-          }
-          return;
-        }
-        if (problem.code === 'unknown-instrument') {
-          this.subscribed = undefined;
-        }
-        this.listener.refused?.(problemOf(problem.status, problem));
-      });
+    if (problem !== undefined) {
+      this.listener.refused?.(problemOf(problem.status, problem), symbol);
+    } else if (channel === 'trades') {
+      this.listener.subscribed?.(symbol);
     }
+    if (problem?.code === 'unknown-instrument') {
+      this.later(UNLISTED_PAUSE, () => wanted === this.wanted.get(symbol) && this.follow(wanted));
+    }
+  }
+
+  /** Runs an action after a delay, unless the connection has ended. */
+  private later(delay: number, action: () => void): () => void {
+    const isCurrent = this.channel.current();
+    return this.clock.after(delay, () => isCurrent() && action());
   }
 
   private request(message: object, answered: Answered = () => undefined): void {
@@ -133,22 +171,23 @@ export class MarketStream {
 
   private received(message: Message): void {
     const { type, symbol } = message;
+    const wanted = this.wanted.get(symbol);
     this.channel.resetBackoff();
     if (ANSWERS.has(type)) {
       this.pending.shift()?.(message);
       if (message['problem']?.code === 'too-many-requests') {
         this.channel.reconnect(); // The server ignored a request. A new connection has no old subscriptions.
       }
-    } else if (symbol !== this.wanted?.symbol) {
-      return; // Sent before the server received the new subscription.
+    } else if (wanted === undefined) {
+      return; // Sent before the server received the end of the subscription.
     } else if (type === 'book' || type === 'change') {
-      if (message['depth'] === this.wanted?.depth) {
+      if (message['depth'] === wanted.depth) {
         this.listener.book?.(message as unknown as BookMessage);
       }
     } else if (type === 'trades') {
-      this.listener.trades?.(message['trades'] as readonly Trade[]);
+      this.listener.trades?.(message['trades'] as readonly Trade[], symbol);
     } else if (type === 'missed') {
-      this.listener.missed?.();
+      this.listener.missed?.(symbol);
     }
   }
 }

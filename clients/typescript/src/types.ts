@@ -197,6 +197,13 @@ export interface BookMessage {
   readonly sequence: number;
   readonly time: number;
   readonly phase: string;
+  /** With a whole book only. */
+  readonly tickSize?: string;
+  readonly lotSize?: string;
+  /** Number of changes that the server left out before this whole book, because the client was slow. */
+  readonly conflated?: number;
+  /** The hash that the exchange's core computed of its best `levels` at this sequence. */
+  readonly hash?: { readonly levels: number; readonly value: string };
   /** During an auction only. */
   readonly auction?: { readonly price: string; readonly volume: string; readonly surplus: string };
   readonly bids: readonly LevelText[];

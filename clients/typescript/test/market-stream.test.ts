@@ -35,7 +35,6 @@ class Scene {
   connect(): void {
     this.stream.follow({ symbol: 'AAA', depth: 5 });
     this.channel.opened();
-    this.stream.follow({ symbol: 'AAA', depth: 5 });
     this.taken();
   }
 
@@ -59,18 +58,16 @@ describe('the stream of market data', () => {
   beforeEach(() => mock.method(Math, 'random', () => 0));
   afterEach(() => mock.restoreAll());
 
-  it('connects for the first book, and follows one book at a time', () => {
+  it('connects for the first book, and follows several at a time', () => {
     const scene = new Scene();
-    scene.stream.follow(undefined);
+    scene.stream.unfollow('AAA');
     assert.deepEqual(scene.taken(), []);
     scene.connect();
     scene.say(DONE, DONE);
     assert.deepEqual(scene.taken(), ['subscribed']);
     scene.stream.follow({ symbol: 'BBB', depth: 10 });
-    scene.stream.follow(undefined);
+    scene.stream.unfollow('BBB');
     assert.deepEqual(scene.taken(), [
-      'unsubscribe book AAA 5',
-      'unsubscribe trades AAA',
       'subscribe book BBB 10',
       'subscribe trades BBB',
       'unsubscribe book BBB 10',
@@ -99,8 +96,8 @@ describe('the stream of market data', () => {
     scene.say(unknown, unknown);
     assert.deepEqual(scene.taken(), ['unknown-instrument', 'unknown-instrument']);
     scene.clock.advance(2_500);
-    assert.deepEqual(scene.taken(), ['subscribe book AAA 5', 'subscribe trades AAA']);
-    scene.say(DONE, DONE);
+    assert.deepEqual(scene.taken().slice(-2), ['subscribe book AAA 5', 'subscribe trades AAA']);
+    scene.say({ type: 'pong' }, DONE, DONE, DONE, DONE);
     scene.clock.advance(2_500);
     assert.deepEqual(scene.taken(), ['subscribed', 'ping']);
   });
@@ -108,7 +105,7 @@ describe('the stream of market data', () => {
   it('ignores an error of the previous book', () => {
     const scene = new Scene();
     scene.connect();
-    scene.stream.follow({ symbol: 'BBB', depth: 5 });
+    scene.stream.unfollow('AAA');
     scene.taken();
     scene.say(problem('unknown-instrument'));
     assert.deepEqual(scene.taken(), []);
@@ -157,14 +154,24 @@ describe('the stream of market data', () => {
     assert.deepEqual(scene.taken(), ['open', 'close', 'absent']);
     scene.clock.advance(500);
     scene.channel.opened();
-    assert.deepEqual(scene.taken(), ['open', 'connected']);
+    assert.deepEqual(scene.taken(), ['open', 'connected', 'subscribe book AAA 5', 'subscribe trades AAA']);
+  });
+
+  it('spreads many subscriptions over time, to stay within the limit of the server', () => {
+    const scene = new Scene();
+    scene.connect();
+    for (let number = 1; number < 30; number++) {
+      scene.stream.follow({ symbol: `S${number}`, depth: 5 });
+    }
+    assert.equal(scene.taken().length, 38);
+    scene.clock.advance(1_000);
+    assert.equal(scene.taken().length, 20);
   });
 
   it('follows trades without a book', () => {
     const scene = new Scene();
     scene.stream.follow({ symbol: 'AAA' });
     scene.channel.opened();
-    scene.stream.follow({ symbol: 'AAA' });
     scene.say(DONE, { type: 'trades', symbol: 'AAA', trades: [{ id: '7' }] });
     scene.stream.stop();
     scene.clock.advance(60_000);

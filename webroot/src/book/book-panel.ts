@@ -96,6 +96,7 @@ export class BookPanel {
 
   choose(symbol: string): void {
     if (symbol !== this.symbol) {
+      this.stream.unfollow(this.symbol ?? '');
       this.symbol = symbol;
       this.follow();
     }
@@ -145,7 +146,9 @@ export class BookPanel {
     const { symbol, depth } = this;
     this.followedDepth = depth;
     this.empty('waiting');
-    this.stream.follow(symbol === undefined || !this.isVisible ? undefined : { symbol, depth });
+    if (symbol !== undefined && this.isVisible) {
+      this.stream.follow({ symbol, depth });
+    }
   }
 
   private empty(state: BookPanel['state']): void {

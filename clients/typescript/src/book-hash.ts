@@ -1,0 +1,26 @@
+import type { LevelText } from './types.ts';
+
+const FNV_OFFSET = 0x811c9dc5;
+const FNV_PRIME = 0x01000193;
+
+/** Computes the hash that the exchange's core has for these levels. docs/protocol/marketdata-ws.md defines it. */
+export function bookHash(sides: readonly (readonly LevelText[])[], tickSize: string, lotSize: string): string {
+  const numbers = sides.flatMap((levels) => [
+    BigInt(levels.length),
+    ...levels.flatMap(([price, quantity, orders]) => [
+      steps(price, tickSize),
+      steps(quantity, lotSize),
+      BigInt(orders),
+    ]),
+  ]);
+  const bytes = new DataView(new ArrayBuffer(8 * numbers.length));
+  numbers.forEach((number, index) => bytes.setBigInt64(8 * index, number, true));
+  const hash = new Uint8Array(bytes.buffer).reduce((sum, byte) => Math.imul(sum ^ byte, FNV_PRIME), FNV_OFFSET);
+  return (hash >>> 0).toString(16).padStart(8, '0');
+}
+
+/** A value has as many decimals as its step. One between two steps is in no book, and counts as -1. */
+function steps(value: string, step: string): bigint {
+  const [units, unit] = [BigInt(value.replace('.', '')), BigInt(step.replace('.', ''))];
+  return units % unit === 0n ? units / unit : -1n;
+}

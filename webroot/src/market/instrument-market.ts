@@ -1,0 +1,62 @@
+import type { Aggressor, BookMessage } from '../../../clients/typescript/src/bourse.ts';
+
+/** A price level in scaled integers. */
+export type Level = readonly [price: number, size: number, orders: number];
+
+/** Number of decimals of prices and sizes. */
+export interface Scale {
+  readonly price: number;
+  readonly size: number;
+}
+
+/** A trade in scaled integers. The time is in milliseconds since 1970 UTC. */
+export interface Print {
+  readonly id: string;
+  readonly time: number;
+  readonly price: number;
+  readonly size: number;
+  /** Undefined if the source does not report it. */
+  readonly aggressor: Aggressor | undefined;
+}
+
+export type MarketState = 'loading' | 'live' | 'stale' | 'disconnected' | 'reconnected' | 'conflated';
+
+/** The comparison of the book on the page with the book of the exchange's core. */
+export interface BookCheck {
+  readonly result: 'pending' | 'equal' | 'mismatch';
+  /** Sequence of the book at the last comparison. */
+  readonly sequence: number;
+  readonly hash: string;
+  readonly mismatches: number;
+}
+
+/** All that the page knows about the trading of one instrument. A change replaces the arrays. */
+export interface InstrumentMarket {
+  readonly symbol: string;
+  readonly state: MarketState;
+  /** False if the instrument is only analysed. */
+  readonly isListed: boolean;
+  /** The other venue that the book is from. */
+  readonly venue: string | undefined;
+  /** The trading phase, such as `continuous` or `halted`. Empty if it is unknown. */
+  readonly phase: string;
+  readonly auction: BookMessage['auction'];
+  readonly scale: Scale;
+  /** The smallest step of the price, scaled. */
+  readonly tick: number;
+  /** Levels of each side that the user may see. */
+  readonly depth: number;
+  /** Time of the book in milliseconds. */
+  readonly time: number;
+  /** The best level is the first. */
+  readonly bids: readonly Level[];
+  readonly asks: readonly Level[];
+  /** The newest trade is the first. */
+  readonly trades: readonly Print[];
+  /** Price of the newest trade, scaled. */
+  readonly last: number | undefined;
+  readonly check: BookCheck;
+}
+
+/** `fresh` has the trades that are new since the last call, oldest first. */
+export type MarketListener = (market: InstrumentMarket, fresh: readonly Print[]) => void;

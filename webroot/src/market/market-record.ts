@@ -1,0 +1,148 @@
+import { LiveBook, type BookMessage, type LevelText } from '../../../clients/typescript/src/bourse.ts';
+import { decimalsOf } from '../format/number.ts';
+import type { BookCheck, InstrumentMarket, Level, MarketState, Print, Scale } from './instrument-market.ts';
+import type { ReportedTrade, VenueBook } from './market-source.ts';
+import { unitsOf } from './scaled.ts';
+
+export const TRADES_KEPT = 1_000;
+
+/** The market of one instrument, and the rules by which messages change it. */
+export class MarketRecord implements InstrumentMarket {
+  state: MarketState = 'loading';
+  isListed = true;
+  venue: string | undefined;
+  phase = '';
+  auction: BookMessage['auction'];
+  scale: Scale = { price: 0, size: 0 };
+  tick = 1;
+  depth = 0;
+  time = 0;
+  bids: readonly Level[] = [];
+  asks: readonly Level[] = [];
+  trades: readonly Print[] = [];
+  check: BookCheck = { result: 'pending', sequence: 0, hash: '', mismatches: 0 };
+  private readonly book = new LiveBook();
+
+  constructor(readonly symbol: string) {}
+
+  get last(): number | undefined {
+    return this.trades[0]?.price;
+  }
+
+  /** Whether the book has changed since it was compared with the core's. */
+  get isUnchecked(): boolean {
+    const { sequence } = this.book;
+    return sequence !== undefined && (sequence !== this.check.sequence || this.check.result !== 'equal');
+  }
+
+  /** After `broken`, changes are `ignored` until a whole book arrives. */
+  applyBook(message: BookMessage): 'applied' | 'ignored' | 'broken' {
+    const { book } = this;
+    if (message.previous !== undefined && book.sequence === undefined) {
+      return 'ignored';
+    }
+    if (!book.apply(message) || !this.compare(message)) {
+      book.clear();
+      return 'broken';
+    }
+    this.setListed(true);
+    this.phase = message.phase;
+    this.auction = message.auction;
+    this.depth = message.depth;
+    this.time = Math.floor(message.time / 1_000);
+    this.widen(book.tickSize, book.lotSize);
+    this.setLevels(book.bids, book.asks);
+    this.tick = message.tickSize === undefined ? this.tick : unitsOf(message.tickSize, this.scale.price);
+    return 'applied';
+  }
+
+  /** Another venue reports no tick size, so the tick is the largest step that all prices share. */
+  applyVenue(book: VenueBook | undefined): void {
+    const texts = (side: VenueBook['bids'] = []): LevelText[] =>
+      side.map(({ price, quantity }) => [price, quantity, 0]);
+    const known = this.venue === undefined ? 0 : this.tick;
+    this.venue = book?.venue;
+    this.time = Math.floor((book?.time ?? 0) / 1_000);
+    this.setLevels(texts(book?.bids), texts(book?.asks));
+    this.depth = Math.max(this.bids.length, this.asks.length);
+    this.tick = [...this.bids, ...this.asks].reduce((step, [price]) => divisor(step, Math.abs(price)), known) || 1;
+  }
+
+  /** Adds trades in any order and drops repeated ones. Returns the new ones, oldest first. */
+  addTrades(trades: readonly ReportedTrade[]): readonly Print[] {
+    trades.forEach(({ price, quantity }) => this.widen(price, quantity));
+    const prints = trades.map((trade) => this.printOf(trade)).sort(newestFirst);
+    const [oldest, newest] = [prints.at(-1), this.trades[0]];
+    const overlaps = oldest !== undefined && newest !== undefined && newestFirst(oldest, newest) >= 0;
+    const known = new Set(overlaps ? this.trades.map(({ id }) => id) : []);
+    const fresh = prints.filter(({ id }) => !known.has(id) && known.add(id));
+    if (fresh.length > 0) {
+      const all = fresh.concat(this.trades);
+      this.trades = (overlaps ? all.sort(newestFirst) : all).slice(0, TRADES_KEPT);
+    }
+    return fresh.reverse();
+  }
+
+  /** The exchange and the analysis number their trades differently, so a change of the source drops them. */
+  setListed(isListed: boolean): void {
+    if (isListed !== this.isListed) {
+      this.isListed = isListed;
+      this.venue = undefined;
+      this.scale = { price: 0, size: 0 };
+      this.trades = this.bids = this.asks = [];
+    }
+  }
+
+  private compare(message: BookMessage): boolean {
+    const isEqual = this.book.matches(message);
+    if (message.hash !== undefined) {
+      this.check = {
+        result: isEqual ? 'equal' : 'mismatch',
+        sequence: message.sequence,
+        hash: message.hash.value,
+        mismatches: this.check.mismatches + (isEqual ? 0 : 1),
+      };
+    }
+    return isEqual;
+  }
+
+  private printOf({ id, time, price, quantity, aggressor }: ReportedTrade): Print {
+    const size = unitsOf(quantity, this.scale.size);
+    return { id, time: Math.floor(time / 1_000), price: unitsOf(price, this.scale.price), size, aggressor };
+  }
+
+  private setLevels(bids: readonly LevelText[], asks: readonly LevelText[]): void {
+    [...bids, ...asks].forEach(([price, size]) => this.widen(price, size));
+    const { scale } = this;
+    const level = ([price, size, orders]: LevelText): Level => [
+      unitsOf(price, scale.price),
+      unitsOf(size, scale.size),
+      orders,
+    ];
+    this.bids = bids.map(level);
+    this.asks = asks.map(level);
+  }
+
+  /** Makes room for the decimals of a price and a size. A feed can send more of them at any time. */
+  private widen(priceText: string, sizeText: string): void {
+    const price = Math.max(this.scale.price, decimalsOf(priceText));
+    const size = Math.max(this.scale.size, decimalsOf(sizeText));
+    if (price > this.scale.price || size > this.scale.size) {
+      const [byPrice, bySize] = [10 ** (price - this.scale.price), 10 ** (size - this.scale.size)];
+      const widened = (level: Level): Level => [level[0] * byPrice, level[1] * bySize, level[2]];
+      this.scale = { price, size };
+      this.bids = this.bids.map(widened);
+      this.asks = this.asks.map(widened);
+      this.trades = this.trades.map((print) => ({ ...print, price: print.price * byPrice, size: print.size * bySize }));
+    }
+  }
+}
+
+/** Ids are growing numbers, but too long for a double. */
+function newestFirst(left: Print, right: Print): number {
+  return right.time - left.time || right.id.length - left.id.length || right.id.localeCompare(left.id);
+}
+
+function divisor(left: number, right: number): number {
+  return right > 0 ? divisor(right, left % right) : left;
+}
