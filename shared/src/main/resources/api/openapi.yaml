@@ -1319,7 +1319,7 @@ paths:
       summary: Get the order book by price level
       description: >-
         No login needed for five levels. More levels need an access token or an entitlement key in the header Authorization. Without startTime
-        and endTime, the response has the current book. Otherwise it has past books with up to ten levels. There is one for each second in
+        and endTime, the response has the current book. Otherwise it has past books with up to 25 levels. There is one for each second in
         which the book changed, as it was at the end of that second. The fields bids and asks are those of the newest one.
       security: []
       parameters:
@@ -1650,6 +1650,45 @@ paths:
                   signals:
                     type: array
                     items: {$ref: '#/components/schemas/Signal'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /v1/analysis/signals/explanation:
+    x-group: web
+    get:
+      operationId: explainSignal
+      summary: Compute a signal again, and get its inputs
+      description: >-
+        No login needed. The engine evaluates the states of the signal again, and the server compares the bytes of both results.
+        The four parameters are fields of the signal. A web process runs four of these calls at a time.
+      security: []
+      parameters:
+        - name: symbol
+          in: query
+          required: true
+          description: The instrument
+          schema: {$ref: '#/components/schemas/Symbol'}
+        - name: engine
+          in: query
+          required: true
+          description: Id of the engine, such as range
+          schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$'}
+        - name: sequence
+          in: query
+          required: true
+          description: Number of the tick that caused the signal
+          schema: {type: integer, minimum: 0, maximum: 9007199254740991}
+        - name: time
+          in: query
+          required: true
+          description: Time of that tick, microseconds since 1970 UTC
+          schema: {type: integer, minimum: 0, maximum: 9007199254740991}
+      responses:
+        '200':
+          description: The explanation
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SignalExplanation'}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
@@ -3395,6 +3434,40 @@ components:
         class: {type: string, description: 'New class of the instrument, such as NEW_HIGH'}
         strength: {type: integer, description: 'In 1/10,000. Each engine defines its meaning'}
         price: {$ref: '#/components/schemas/Decimal', description: Price of that trade. Missing if the engine did not use it}
+    SignalExplanation:
+      type: object
+      required: [verdict, published, states]
+      additionalProperties: false
+      properties:
+        verdict:
+          type: string
+          enum: [equal, different, engine-changed, too-old]
+          description: Whether both results have the same bytes, or the reason why there is no second one
+        published: {$ref: '#/components/schemas/EngineResult'}
+        recomputed: {$ref: '#/components/schemas/EngineResult'}
+        states:
+          type: array
+          description: >-
+            The state of the instrument after the tick, then those of other instruments that the engine saw. Each has the columns
+            of states.csv. The list is empty if the signal is too old.
+          items: {type: object}
+    EngineResult:
+      type: object
+      required: [signal, inputs, bytes]
+      additionalProperties: false
+      properties:
+        signal: {$ref: '#/components/schemas/Signal'}
+        inputs:
+          type: array
+          description: The values that the engine used. A model names its first 16
+          items:
+            type: object
+            required: [name]
+            additionalProperties: false
+            properties:
+              name: {type: string}
+              value: {type: string, description: A decimal number. Missing if it was not known}
+        bytes: {type: string, description: 'The row in a batch of signals, in hexadecimal digits'}
     ReportedTrade:
       type: object
       additionalProperties: false

@@ -40,6 +40,7 @@ final class ClassificationVerticle extends VerticleBase {
     private final ArrayDeque<StateBatch> waiting = new ArrayDeque<>();
 
     private final LaterEngines later;
+    private final SignalExplainer explainer;
     private final ClassificationOptions options;
     private SignalDeduplicator deduplicator;
     private BatchPublisher<SignalBatch> publisher;
@@ -65,6 +66,7 @@ final class ClassificationVerticle extends VerticleBase {
         this.log = engines.log();
         this.classifiers = new PartitionClassifiers(node, options, engines);
         this.later = new LaterEngines(node, engines, classifiers.heavy(), this::failed);
+        this.explainer = new SignalExplainer(node, engines, later, options.recent());
         this.history = new ClassificationHistory(node, number, options.recent(), engines.metrics());
     }
 
@@ -101,7 +103,7 @@ final class ClassificationVerticle extends VerticleBase {
                 engines.metrics(),
                 this::fenced);
         queries = new SignalQueries(
-                node, number, options.recent(), history.recent(restored.log()), publisher, () -> watermark);
+                node, number, options.recent(), history.recent(restored.log()), publisher, () -> watermark, explainer);
         receiver = new BatchReceiver<>(
                 vertx,
                 Stage.STATES,
@@ -201,20 +203,21 @@ final class ClassificationVerticle extends VerticleBase {
         classified = sequence;
         List<Signal> further = deduplicator.cheap(sequence, signals);
         if (later.isEmpty()) {
-            publish(states, further, signals.size(), () -> acknowledge(states));
+            publish(states, further, signals, () -> acknowledge(states));
         } else {
-            publish(states, further, signals.size(), () -> {});
+            publish(states, further, signals, () -> {});
             // An empty batch waits, too, because its acknowledgement includes the batches before it.
             later.classify(states, results -> {
                 List<Signal> more = deduplicator.heavy(sequence, results);
-                publish(states, more, results.size(), () -> acknowledge(states));
+                publish(states, more, results, () -> acknowledge(states));
             });
         }
         checkpointer.classified(sequence);
     }
 
-    private void publish(StateBatch states, List<Signal> signals, int made, Runnable action) {
-        engines.metrics().repeated(made - signals.size());
+    private void publish(StateBatch states, List<Signal> signals, List<Signal> made, Runnable action) {
+        explainer.add(states, made);
+        engines.metrics().repeated(made.size() - signals.size());
         if (signals.isEmpty()) {
             signalPublisher.after(action);
         } else {

@@ -5,6 +5,7 @@ import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.log.ResultLog;
 import dev.bourse.classification.payload.EngineLoader;
 import dev.bourse.shared.config.StartFailure;
+import dev.bourse.shared.message.Signal;
 import dev.bourse.shared.telemetry.Health;
 import dev.bourse.shared.telemetry.RotatingLog;
 import dev.bourse.shared.telemetry.Telemetry;
@@ -13,6 +14,7 @@ import io.vertx.core.WorkerExecutor;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +98,14 @@ final class Engines implements AutoCloseable {
                 .map(loaded ->
                         new EngineIdentity(loaded.engine().id(), loaded.engine().version(), loaded.checksum()))
                 .toList();
+    }
+
+    /** The engine with this id and version, if it is loaded. */
+    Optional<Engine> find(Signal.Source source) {
+        return engines.stream()
+                .map(EngineLoader.Loaded::engine)
+                .filter(engine -> source.equals(new Signal.Source(engine.id(), engine.version())))
+                .findFirst();
     }
 
     boolean hasHeavy() {

@@ -23,7 +23,7 @@ record RecentQuery(
      */
     static RecentQuery of(JsonObject query) {
         if (!"recent".equals(query.getValue("op"))) {
-            throw rejection(query, "op", "recent");
+            throw rejection(query, "op", "recent or explain");
         }
         Object limit = query.getValue("limit", DEFAULT_LIMIT);
         if (!(limit instanceof Integer number) || number < 1 || number > MAX_LIMIT) {

@@ -2,10 +2,12 @@ package dev.bourse.classification;
 
 import dev.bourse.classification.partition.RecentSignals;
 import dev.bourse.shared.bus.BatchPublisher;
+import dev.bourse.shared.bus.SignalRequest;
 import dev.bourse.shared.bus.Stage;
 import dev.bourse.shared.cache.CacheWriter;
 import dev.bourse.shared.cache.RedisCache;
 import dev.bourse.shared.cluster.Node;
+import dev.bourse.shared.message.Signal;
 import dev.bourse.shared.message.SignalBatch;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.Message;
@@ -29,6 +31,7 @@ final class SignalQueries {
     private final BatchPublisher<SignalBatch> publisher;
     private final LongSupplier watermark;
     private final MessageConsumer<JsonObject> consumer;
+    private final SignalExplainer explainer;
     private final SignalCache cache;
     private final Optional<CacheWriter> cacheWriter;
 
@@ -42,7 +45,9 @@ final class SignalQueries {
             int capacity,
             Future<List<SignalBatch>> before,
             BatchPublisher<SignalBatch> publisher,
-            LongSupplier watermark) {
+            LongSupplier watermark,
+            SignalExplainer explainer) {
+        this.explainer = explainer;
         this.recent = new RecentSignals(capacity);
         this.publisher = publisher;
         this.watermark = watermark;
@@ -78,8 +83,19 @@ final class SignalQueries {
         return consumer.unregister();
     }
 
+    /** The answer is an empty object if the partition does not have the signal. */
+    private Future<JsonObject> explain(SignalRequest request) {
+        List<Signal> found = recent.newest(1, request::matches);
+        return found.isEmpty() ? Future.succeededFuture(JsonObject.of()) : explainer.explain(found.getFirst(), request);
+    }
+
     private void answer(Message<JsonObject> message) {
         if (publisher.observers().takes(message)) {
+            return;
+        }
+        if ("explain".equals(message.body().getValue("op"))) {
+            earlier.transform(known -> explain(SignalRequest.of(message.body())))
+                    .onComplete(message::reply, failure -> message.fail(500, String.valueOf(failure.getMessage())));
             return;
         }
         try {

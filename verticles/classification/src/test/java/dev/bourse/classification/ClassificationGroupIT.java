@@ -116,8 +116,8 @@ class ClassificationGroupIT {
                         stage.rejection(recent().put("instrument", -1)),
                         stage.rejection(recent().put("engine", 7))))
                 .containsExactly(
-                        "400 op: 'null' is not allowed; allowed is recent",
-                        "400 op: 'guess' is not allowed; allowed is recent",
+                        "400 op: 'null' is not allowed; allowed is recent or explain",
+                        "400 op: 'guess' is not allowed; allowed is recent or explain",
                         "400 limit: '0' is not allowed; allowed is 1 to 10000",
                         "400 limit: '10001' is not allowed; allowed is 1 to 10000",
                         "400 limit: 'many' is not allowed; allowed is 1 to 10000",
@@ -126,6 +126,23 @@ class ClassificationGroupIT {
                         "400 instrument: '-1' is not allowed; allowed is the id of an instrument, a whole number"
                                 + " from 0",
                         "400 engine: '7' is not allowed; allowed is the id of an engine, a text");
+    }
+
+    @Test
+    void aRecentSignalIsComputedAgainFromTheStateOfItsTick() throws InterruptedException {
+        deploy("classification.engines", "range", "classification.recent", "2");
+        StateStage stage = new StateStage(node, partition, WINDOW);
+        stage.send(new State(acme, 1, 121), new State(acme, 2, 105), new State(neighbour, 2, 90));
+        stage.signals();
+
+        JsonObject explanation = stage.explain(acme, "range", 2);
+
+        assertThat(explanation.getString("verdict")).isEqualTo("equal");
+        assertThat(explanation.getValue("recomputed")).isEqualTo(explanation.getValue("published"));
+        assertThat(explanation.getJsonArray("states").getJsonObject(0).getMap())
+                .containsEntry("last", "1.05")
+                .containsEntry("maximum_20", "1.10");
+        assertThat(stage.explain(acme, "range", 1)).isEmpty();
     }
 
     @Test

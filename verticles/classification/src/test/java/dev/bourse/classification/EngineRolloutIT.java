@@ -37,6 +37,7 @@ class EngineRolloutIT {
     private Instrument acme;
     private StateStage stage;
     private long sequence;
+    private long signalled;
 
     @BeforeEach
     void start() {
@@ -67,10 +68,13 @@ class EngineRolloutIT {
     void aStoredEngineStartsANewVersionReplacesItAndARemovedOneEnds() throws Exception {
         registry.put(LimitEngine.ID, "100");
         assertThat(sendUntil("limit", "100", 105)).isEqualTo("ABOVE");
+        long ofFirstVersion = signalled;
+        assertThat(verdict(ofFirstVersion)).isEqualTo("equal");
 
         // With the limit of 108, the same price is below. Each version continues with the classes of the earlier one.
         registry.put(LimitEngine.ID, "108");
         assertThat(sendUntil("limit", "108", 105)).isEqualTo("BELOW");
+        assertThat(List.of(verdict(ofFirstVersion), verdict(signalled))).containsExactly("engine-changed", "equal");
 
         registry.remove(LimitEngine.ID);
         Eventually.equal(true, () -> {
@@ -113,7 +117,12 @@ class EngineRolloutIT {
                     .forEach(found::add);
             return !found.isEmpty();
         });
+        signalled = found.getFirst().cause().sequence();
         return found.getFirst().signalClass();
+    }
+
+    private String verdict(long tick) {
+        return stage.explain(acme, LimitEngine.ID, tick).getString("verdict");
     }
 
     private void send(long price) {

@@ -7,6 +7,7 @@ import dev.bourse.classification.checkpoint.SignalProgress;
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.cluster.TestNode;
 import dev.bourse.shared.config.Settings;
+import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.log.LogEntry;
 import dev.bourse.shared.message.BatchCodec;
 import dev.bourse.shared.message.BatchHeader;
@@ -39,7 +40,7 @@ final class SignalFailoverIT {
                         new Signal.Source("range", "1"),
                         "NEW_HIGH",
                         1_000,
-                        new Signal.Cause(sequence, 0),
+                        new Signal.Cause(sequence, StateStage.WATERMARK),
                         List.of());
                 SignalBatch batch = new SignalBatch(new BatchHeader(0, 1, sequence, 0, 0, 0), List.of(signal));
                 entries.add(new LogEntry(sequence, BatchCodec.encode(batch), SignalProgress.NONE.bytes()));
@@ -59,6 +60,9 @@ final class SignalFailoverIT {
             assertThat(answer.signals().stream().map(signal -> signal.cause().sequence()))
                     .containsExactly(8L, 9L, 10L);
             assertThat(answer.header().sequence()).isEqualTo(BEFORE);
+            assertThat(stage.explain(new Instrument(1, "ACME", 2, 0, 1, 1, 0), "range", BEFORE)
+                            .getString("verdict"))
+                    .isEqualTo("too-old");
         } finally {
             await(group.stop());
         }

@@ -3,10 +3,12 @@ package dev.bourse.classification;
 import static dev.bourse.shared.cluster.TestNode.await;
 
 import dev.bourse.shared.bus.BatchSender;
+import dev.bourse.shared.bus.SignalRequest;
 import dev.bourse.shared.bus.Stage;
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.LookbackField;
+import dev.bourse.shared.message.Signal;
 import dev.bourse.shared.message.SignalBatch;
 import dev.bourse.shared.message.StateBatch;
 import dev.bourse.shared.message.StateField;
@@ -18,6 +20,7 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -118,6 +121,20 @@ final class StateStage {
                 .eventBus()
                 .<SignalBatch>request(Stage.SIGNALS.query(partition), query)
                 .map(reply -> reply.body()));
+    }
+
+    /** The explanation of the signal that the tick with this sequence has caused. */
+    JsonObject explain(Instrument instrument, String engine, long sequence) {
+        SignalRequest request = new SignalRequest(
+                Optional.of(instrument.symbol()),
+                Optional.of(engine),
+                Optional.of(new Signal.Cause(sequence, WATERMARK)),
+                1);
+        return await(node.vertx()
+                        .eventBus()
+                        .<JsonObject>request(
+                                Stage.SIGNALS.query(partition), request.json().put("op", "explain")))
+                .body();
     }
 
     /** Code and message of a rejected query. */

@@ -50,6 +50,10 @@ final class SignalQueries {
                 .onComplete(message::reply, failure -> message.fail(FAILED, String.valueOf(failure.getMessage())));
     }
 
+    private static String condition(Signal.Cause tick) {
+        return " AND sequence = " + tick.sequence() + " AND time = epoch_ms(" + tick.time() + ")";
+    }
+
     private SignalBatch signals(SignalRequest request) throws IOException {
         String sql = "SELECT epoch_ms(time), symbol, sequence, engine, version, class, strength, inputs FROM signals"
                 + " WHERE true"
@@ -59,6 +63,7 @@ final class SignalQueries {
                 + request.engine()
                         .map(engine -> " AND engine = " + HistorySql.quoted(engine))
                         .orElse("")
+                + request.cause().map(SignalQueries::condition).orElse("")
                 + " ORDER BY time DESC, sequence DESC LIMIT " + request.limit();
         Universe universe = node.instruments().universe();
         List<Signal> found = new ArrayList<>();

@@ -12,6 +12,7 @@ import dev.bourse.shared.cluster.Logs;
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.cluster.Ownership;
 import dev.bourse.shared.cluster.PartitionOwner;
+import dev.bourse.shared.http.ExplanationDocument;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.InstrumentChange;
 import dev.bourse.shared.instrument.InstrumentDraft;
@@ -40,6 +41,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -238,6 +240,15 @@ public final class FakeCluster implements InstrumentRegistry, Telemetry {
     private void signals(int partition, Message<JsonObject> query) {
         if (signals.get(partition).observers().takes(query)) {
             observing(query);
+            return;
+        }
+        if ("explain".equals(query.body().getString("op"))) {
+            Signal published = StateBatches.signal(0, 4, "NEW_LOW");
+            query.reply(
+                    query.body().getLong("sequence") == 4
+                            ? new ExplanationDocument(published)
+                                    .comparedWith(Optional.of(StateBatches.signal(0, 4, "INSIDE")))
+                            : JsonObject.of());
             return;
         }
         Integer instrument = query.body().getInteger("instrument");

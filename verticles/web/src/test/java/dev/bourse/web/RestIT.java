@@ -140,6 +140,14 @@ class RestIT {
     }
 
     @Test
+    void anExplanationReportsAnotherResultAndAnUnknownSignalIsNotFound() throws Exception {
+        String path = "/v1/analysis/signals/explanation?symbol=S00000&engine=range&time=0&sequence=";
+
+        assertThat(valid("explainSignal", get(path + 4)).getString("verdict")).isEqualTo("different");
+        assertThat(get(path + 5).json().getString("code")).isEqualTo("unknown-signal");
+    }
+
+    @Test
     void signalsOfAnInstrumentAreNewestFirst() throws Exception {
         JsonArray signals = valid("signals", get("/v1/analysis/signals?symbol=S00005&engine=range"))
                 .getJsonArray("signals");

@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 public final class InstrumentMarket {
     /** Levels on each side of past books. */
-    public static final int HISTORY_LEVELS = 10;
+    public static final int HISTORY_LEVELS = 25;
 
     private final InstrumentDefinition definition;
     private final MarketBook book = new MarketBook();

@@ -3,6 +3,7 @@ package dev.bourse.web.observe;
 import dev.bourse.shared.bar.Bar;
 import dev.bourse.shared.bar.BarSize;
 import dev.bourse.shared.bus.BarJson;
+import dev.bourse.shared.bus.SignalRequest;
 import dev.bourse.shared.bus.Stage;
 import dev.bourse.shared.message.SignalBatch;
 import dev.bourse.shared.partition.Partitions;
@@ -90,6 +91,12 @@ public final class OwnerQueries {
         JsonObject query = query("recent", instrument).put("limit", limit);
         engine.ifPresent(id -> query.put("engine", id));
         return send(Stage.SIGNALS, instrument, query);
+    }
+
+    /** The explanation of a signal. Empty if the owner does not have the signal. */
+    public Future<Optional<JsonObject>> explanation(int instrument, SignalRequest request) {
+        return this.<JsonObject>send(Stage.SIGNALS, instrument, request.json().put("op", "explain"))
+                .map(answer -> answer.isEmpty() ? Optional.empty() : Optional.of(answer));
     }
 
     /** The books of an instrument at other venues. Empty if no feed follows it. */

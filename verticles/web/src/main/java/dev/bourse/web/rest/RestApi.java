@@ -86,6 +86,7 @@ public final class RestApi {
     public Future<Router> router(Vertx vertx, AnalysisStream stream) {
         return Contract.readAll(vertx).map(all -> {
             Contract contract = Contract.of(all, GROUP);
+            SignalExplanations explanations = new SignalExplanations(owners, history);
             Operations operations = new Operations(contract)
                     .put("analysisInstruments", answering(this::instruments))
                     .put("analysisState", answering(this::state))
@@ -93,6 +94,9 @@ public final class RestApi {
                     .put("venueBooks", answering(this::books))
                     .put("listNews", answering(news::list))
                     .put("sendNews", answering(news::accept))
+                    .put(
+                            "explainSignal",
+                            answering(request -> explanations.explain(instrument(request.required("symbol")), request)))
                     .put("signals", answering(this::signals));
             Router router = Router.router(vertx);
             router.get("/openapi.json").handler(context -> Responses.send(context, Reply.ok(all)));

@@ -1,0 +1,55 @@
+package dev.bourse.web.rest;
+
+import dev.bourse.shared.bus.SignalRequest;
+import dev.bourse.shared.http.ApiRequest;
+import dev.bourse.shared.http.ExplanationDocument;
+import dev.bourse.shared.http.problem.ErrorCode;
+import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.Signal;
+import dev.bourse.web.observe.HistoryQueries;
+import dev.bourse.web.observe.OwnerQueries;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Asks the owner of a signal for its explanation. For an older signal, the history has the inputs. Used on the clients'
+ * context.
+ */
+final class SignalExplanations {
+    /** Explanations share the engines with the live market, so only a few run at a time. */
+    private static final int MAX_IN_FLIGHT = 4;
+
+    private final OwnerQueries owners;
+    private final HistoryQueries history;
+    private int inFlight;
+
+    SignalExplanations(OwnerQueries owners, HistoryQueries history) {
+        this.owners = owners;
+        this.history = history;
+    }
+
+    Future<JsonObject> explain(Instrument instrument, ApiRequest call) {
+        Signal.Cause cause = new Signal.Cause(
+                Long.parseLong(call.required("sequence")), Long.parseLong(call.required("time")) / 1_000);
+        SignalRequest request =
+                new SignalRequest(Optional.of(instrument.symbol()), call.text("engine"), Optional.of(cause), 1);
+        if (inFlight == MAX_IN_FLIGHT) {
+            throw Problem.of(ErrorCode.OVERLOADED).retryAfter(1);
+        }
+        inFlight++;
+        return owners.explanation(instrument.id(), request)
+                .compose(found -> found.map(Future::succeededFuture).orElseGet(() -> recorded(request)))
+                .andThen(done -> inFlight--);
+    }
+
+    private Future<JsonObject> recorded(SignalRequest request) {
+        return history.signals(request, List.of())
+                .map(signals -> signals.stream()
+                        .findFirst()
+                        .map(signal -> new ExplanationDocument(signal).tooOld())
+                        .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_SIGNAL)));
+    }
+}
