@@ -76,7 +76,6 @@
     <ta4j.version>0.18</ta4j.version>
     <ta-lib.version>0.4.0</ta-lib.version>
     <archunit.version>1.5.0</archunit.version>
-    <playwright.version>1.62.0</playwright.version>
     <kubernetes-client.version>8.0.0</kubernetes-client.version>
     <!-- The manifests' models are read by Jackson 3, which shares these annotations with Jackson 2. In the module checks only. -->
     <jackson3-annotations.version>2.22</jackson3-annotations.version>
@@ -186,7 +185,6 @@
       <dependency><groupId>com.tictactec</groupId><artifactId>ta-lib</artifactId><version>${ta-lib.version}</version></dependency>
       <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId><version>${kubernetes-client.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
-      <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>${playwright.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></dependency>
       <dependency><groupId>exchange.core2</groupId><artifactId>exchange-core</artifactId><version>${exchange-core.version}</version></dependency>

@@ -16,7 +16,6 @@
 
   <properties>
     <skipTests>false</skipTests>
-    <skipITs>${skipTests}</skipITs>
   </properties>
 
   <build>
@@ -45,15 +44,6 @@
             <configuration>
               <skip>${skipTests}</skip>
               <arguments><argument>test</argument></arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>browser-test</id>
-            <phase>integration-test</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <skip>${skipITs}</skip>
-              <arguments><argument>browser-test</argument></arguments>
             </configuration>
           </execution>
         </executions>

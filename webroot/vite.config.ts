@@ -1,8 +1,8 @@
 import { defineConfig } from 'vite';
 import { budget } from './build/budget.mjs';
 
-/** Server for the development of the page: the fake one (`npm run fake`), or BOURSE_SERVER. */
-const server = process.env['BOURSE_SERVER'] ?? 'http://127.0.0.1:8099';
+/** Server for the development of the page: that of `./bourse run`, or BOURSE_SERVER. */
+const server = process.env['BOURSE_SERVER'] ?? 'http://127.0.0.1:8080';
 
 export default defineConfig({
   base: './',

@@ -81,18 +81,6 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- Without its bundle of drivers for all systems: the tests use the page's own playwright-core. -->
-    <dependency>
-      <groupId>com.microsoft.playwright</groupId>
-      <artifactId>playwright</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>com.microsoft.playwright</groupId>
-          <artifactId>driver-bundle</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
   </dependencies>
 
   <build>

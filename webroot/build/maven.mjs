@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 
 /*
  * The steps of the Maven build of this module. A step is skipped if its inputs are the same as in its last successful
@@ -10,6 +11,8 @@ import { join } from 'node:path';
 
 const LEAST_NODE = [20, 19];
 const PAGE = 'target/classes/webroot';
+const SUITE = 'target/test/webroot/test/browser/harness/suite.js';
+const SUITE_FLAGS = ['--enable-source-maps', '--test-reporter=spec', '--test-force-exit'];
 const PAGE_INPUTS = [
     'package.json',
     'package-lock.json',
@@ -26,8 +29,6 @@ const TEST_INPUTS = [
     'tsconfig.test.json',
     'tsconfig.tools.json',
     'test',
-    'fake',
-    'measure',
     '../clients/typescript/package.json',
     '../clients/typescript/tsconfig.json',
     '../clients/typescript/test',
@@ -50,9 +51,14 @@ const STEPS = /** @type {Record<string, () => void>} */ ({
             npm('run', '--silent', 'test');
         });
     },
+    // For developers: the page as it is now, in front of a running Bourse. The build runs these tests in LiveMarketIT.
     'browser-test': () => {
-        modules();
-        npm('run', '--silent', 'test:browser');
+        const { values, positionals } = parseArgs({ options: { name: { type: 'string' } }, allowPositionals: true });
+        const only = values.name === undefined ? [] : [`--test-name-pattern=${values.name}`];
+        STEPS['page']?.();
+        npm('run', '--silent', 'test:compile');
+        process.env['BOURSE_PAGE'] = PAGE;
+        run('node', [...SUITE_FLAGS, ...only, SUITE, ...positionals.slice(1)]);
     },
 });
 

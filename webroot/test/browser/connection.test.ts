@@ -1,90 +1,80 @@
-import assert from 'node:assert/strict';
-import { after, before, describe, it } from 'node:test';
-import { Scene, SKIP, untilConnection, untilRows, WIDE } from './scene.ts';
+import { describe, it } from 'node:test';
+import type { Page } from 'playwright-core';
+import { expect, open, type Opened, type PageOptions } from './harness/index.ts';
 
-describe('the connection in Chromium', { skip: SKIP }, () => {
-  let scene: Scene;
+const BRIDGE = /^\/eventbus\//;
 
-  before(async () => {
-    scene = await Scene.start();
+describe('the connection', () => {
+  it('shows that the server is down, keeps the last rows, and recovers by itself', async () => {
+    const { page, network } = await openLive();
+
+    network.disconnect();
+    await expect(page.getByTestId('connection')).toContainText('Lost');
+    await expect(page.getByTestId('banner')).toContainText('Trying again');
+    await expect(page.getByTestId('market-row').first()).toBeVisible();
+    const last = await page.getByTestId('market-row').allTextContents();
+
+    network.restore();
+    await expect(page.getByTestId('banner')).toBeHidden();
+    await expect.poll(() => page.getByTestId('market-row').allTextContents()).not.toEqual(last);
   });
 
-  after(() => scene.stop());
+  it('connects at once if the user presses the button', async () => {
+    const { page, network } = await openLive({ prepare: ({ page }) => page.clock.install() });
+    network.disconnect();
+    await expect(page.getByTestId('connection')).toContainText('Lost');
+    // The page cannot try again by itself while its clock stands still.
+    await page.clock.pauseAt(Date.now() + 600_000);
+    network.restore();
 
-  it('shows that the server is down, keeps the last rows, and recovers after its restart', async () => {
-    const page = await scene.open();
-    await untilRows(page);
-    const { port } = scene.server;
-
-    await scene.server.stop();
-    await untilConnection(page, 'Lost');
-    await page.getByTestId('banner').filter({ hasText: 'Trying again' }).waitFor();
-    assert.ok((await page.evaluate(() => window.bourse.rowsShown)) > 5);
-
-    await scene.server.start(port);
-    await page.waitForFunction(() => ['recovered', 'live'].includes(window.bourse.connection), undefined, {
-      timeout: 25_000,
-    });
-    await untilConnection(page, 'Live');
-    await page.waitForFunction(() => window.bourse.connections >= 2);
-    assert.equal(await page.getByTestId('banner').isVisible(), false);
-    await page.close();
+    const attempt = page.waitForRequest(/eventbus/);
+    await page.getByTestId('retry').dispatchEvent('click');
+    await attempt;
   });
 
-  it('reconnects at once if the user presses the button', async () => {
-    const page = await scene.open();
-    await untilRows(page);
-    const { port } = scene.server;
-    await scene.server.stop();
-    await untilConnection(page, 'Lost');
-    await scene.server.start(port);
-    await page
-      .getByTestId('retry')
-      .click({ timeout: 2_000 })
-      .catch(() => undefined); // The page may have reconnected by itself.
-    await page.waitForFunction(() => ['recovered', 'live'].includes(window.bourse.connection));
-    await page.close();
+  it('connects as a new client after a lost frame', async () => {
+    const { page, network } = await openLive();
+    const clients = (): number => new Set(network.sent.join().match(/frames\.[\w-]+/g)).size;
+    const before = clients();
+
+    let frames = 0;
+    network.rewrite(BRIDGE, (message) => (message.includes('sequence') && frames++ % 2 === 0 ? undefined : message));
+    await expect.poll(() => page.evaluate('window.bourse.gaps')).toBeGreaterThan(0);
+    network.restore();
+
+    await expect.poll(clients).toBeGreaterThan(before);
+    await untilConnected(page);
   });
 
-  it('is lost after a gap, and reconnects as a new client', async () => {
-    const page = await scene.open();
-    await untilRows(page);
-    const before = scene.lastView()['client'];
-    scene.server.skipsNext = true;
-    await page.waitForFunction(() => window.bourse.gaps === 1 && window.bourse.connection === 'recovered');
-    assert.notEqual(scene.lastView()['client'], before);
-    await page.close();
-  });
+  it('is stale without new prices, and lost if the server sends nothing', async () => {
+    const { page, network } = await openLive();
 
-  it('is stale, then lost, if the server sends nothing', async () => {
-    const page = await scene.open();
-    await untilRows(page);
-    scene.server.isSilent = true;
-    await untilConnection(page, 'Stale');
-    await untilConnection(page, 'Lost');
-    scene.server.isSilent = false;
-    await page.waitForFunction(() => ['recovered', 'live'].includes(window.bourse.connection), undefined, {
-      timeout: 25_000,
-    });
-    await page.close();
+    network.rewrite(BRIDGE, (message) => message.replace(/(live\\?":)true/g, '$1false'));
+    await expect(page.getByTestId('banner')).toContainText('no new prices');
+    await expect(page.getByTestId('connection')).toContainText('Stale');
+    network.restore();
+    await untilConnected(page);
+
+    network.freeze();
+    await expect(page.getByTestId('connection')).toContainText('Lost');
+    network.restore();
+    await untilConnected(page);
   });
 
   it('works without WebSockets', async () => {
-    const page = await scene.open(WIDE, '', () => Reflect.deleteProperty(window, 'WebSocket'));
-    await untilRows(page);
-    await untilConnection(page, 'Live');
-    assert.equal(await page.evaluate(() => 'WebSocket' in window), false);
-    await page.close();
-  });
+    const { network } = await openLive({ prepare: ({ page }) => page.addInitScript('delete window.WebSocket') });
 
-  it('is stale while there are no new prices', async () => {
-    const page = await scene.open();
-    await untilRows(page);
-    scene.server.hasTicks = false;
-    await page.getByTestId('banner').filter({ hasText: 'no new prices' }).waitFor();
-    await untilConnection(page, 'Stale');
-    scene.server.hasTicks = true;
-    await untilConnection(page, 'Live');
-    await page.close();
+    expect(network.sent).toEqual([]);
   });
 });
+
+async function openLive(options: PageOptions = {}): Promise<Opened> {
+  const opened = await open({ path: '?panel=watchlist', ...options });
+  await untilConnected(opened.page);
+  await expect(opened.page.getByTestId('market-row').first()).toBeVisible();
+  return opened;
+}
+
+async function untilConnected(page: Page): Promise<void> {
+  await expect(page.getByTestId('connection')).toHaveText(/Live|Recovered|Reconnected/);
+}

@@ -54,10 +54,6 @@ final class LiveMarket implements AutoCloseable {
         }
     }
 
-    static LiveMarket start(Path folder) {
-        return start(folder, Map.of());
-    }
-
     static LiveMarket start(Path folder, Map<String, String> further) {
         return new LiveMarket(folder, further);
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.shared.process.FreePorts;
-import dev.bourse.shared.process.JavaCommand;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -13,13 +12,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Stops and starts the whole process of {@code ./bourse run} in one folder. */
 class RestartIT {
     private static final int STOCKS = 5;
-    private static final Pattern PAGE = Pattern.compile("Bourse is at (http://\\S+)/");
 
     @TempDir
     private Path folder;
@@ -151,31 +146,13 @@ class RestartIT {
     }
 
     private Running start(int rate) throws IOException {
-        List<String> command = JavaCommand.of(StandaloneApplication.class, JavaCommand.quick("-Xmx768m"));
-        command.addAll(List.of(
-                "--exchange.port=" + exchangePort,
+        StandaloneProcess started = StandaloneProcess.start(
+                folder,
+                exchangePort,
                 "--participants.stocks=" + STOCKS,
                 "--participants.rate=" + rate,
                 // The test polls without a pause.
-                "--marketdata.max-requests=1000000"));
-        for (String group :
-                List.of("management", "web", "gateway", "marketdata", "analytics", "reporting", "history")) {
-            command.add("--" + group + ".port=0");
-        }
-        Process process = Command.prepare(Map.of(), command.toArray(String[]::new))
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
-        List<String> printed = new ArrayList<>();
-        while (true) {
-            String line = process.inputReader().readLine();
-            assertThat(line).as("the process has ended: %s", printed).isNotNull();
-            printed.add(line);
-            Matcher page = PAGE.matcher(line);
-            if (page.find()) {
-                Thread.ofVirtual().start(() -> process.inputReader().lines().forEach(later -> {}));
-                return new Running(process, page.group(1));
-            }
-        }
+                "--marketdata.max-requests=1000000");
+        return new Running(started.process(), started.page());
     }
 }

@@ -1,0 +1,15 @@
+import { describe, it } from 'node:test';
+import { expect, open } from './harness/index.ts';
+
+describe('the documentation of the API', () => {
+  it('lists the calls, and makes one', async () => {
+    const { page } = await open({ path: 'docs/' });
+    await expect.poll(() => page.locator('.call').count()).toBeGreaterThan(60);
+
+    const call = page.locator('[data-operation=analysisInstruments]');
+    await call.locator('> summary').click();
+    await call.locator('button').first().click();
+
+    await expect(call.locator('form + pre')).toHaveText(/^200/);
+  });
+});

@@ -1,0 +1,33 @@
+/* Runs the test files that the arguments name, or all of them, in this process and in one Chromium. */
+
+import assert from 'node:assert/strict';
+import { readdirSync } from 'node:fs';
+import { after, afterEach, it } from 'node:test';
+import { closeBrowser, closePages, pictureAll } from './browser.ts';
+import { CHROMIUM, NO_CHROMIUM } from './chromium.ts';
+
+const all = readdirSync('test/browser').flatMap((file) => /^(.*)\.test\.ts$/.exec(file)?.[1] ?? []);
+const chosen = process.argv.length > 2 ? process.argv.slice(2) : all;
+chosen.forEach((name) => assert.ok(all.includes(name), `'${name}' is no test file; there are: ${all.join(', ')}`));
+
+afterEach(async (test) => {
+  const hasFailed = 'passed' in test && !test.passed;
+  if (hasFailed) {
+    await pictureAll(test.name);
+  }
+  const faults = await closePages();
+  if (hasFailed) {
+    faults.forEach((fault) => console.error(`error in the page: ${fault}`));
+  }
+  assert.deepEqual(faults, [], `errors in the page:\n${faults.join('\n')}`);
+});
+
+after(closeBrowser);
+
+if (CHROMIUM === undefined) {
+  it('the page in Chromium', { skip: NO_CHROMIUM });
+} else {
+  // One module imports all files, so that no test begins before the last one is known.
+  const imports = chosen.map((name) => `import ${JSON.stringify(new URL(`../${name}.test.js`, import.meta.url))};`);
+  await import(`data:text/javascript,${encodeURIComponent(imports.join(''))}`);
+}

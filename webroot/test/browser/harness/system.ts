@@ -1,0 +1,71 @@
+import { randomInt } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { Bourse } from '../../../../clients/typescript/src/bourse.ts';
+
+/** Address of the running Bourse. */
+export const SERVER = process.env['BOURSE_SERVER'] ?? 'http://127.0.0.1:8080';
+
+/** Longest wait for anything, in milliseconds. Only a failing test waits so long. */
+export const PATIENCE = Number(process.env['BOURSE_PATIENCE'] ?? 20) * 1_000;
+
+const PASSWORD_FILE = process.env['BOURSE_PASSWORD_FILE'] ?? '../.bourse/gateway/operator-password';
+const PASSWORD = 'a long enough password 1';
+const PASSPORT = { type: 'passport', country: 'CH', fileName: 'passport.pdf', bytes: 1, sha256: '0'.repeat(64) };
+
+export interface User {
+  readonly name: string;
+  readonly password: string;
+  /** A client with a session of this user. */
+  readonly api: Bourse;
+}
+
+export interface Trader extends User {
+  readonly account: number;
+}
+
+let firstOperator: User | undefined;
+
+/** The first operator of the exchange. */
+export async function operator(): Promise<User> {
+  return (firstOperator ??= userOf('operator', readFileSync(PASSWORD_FILE, 'utf8').trim()));
+}
+
+/** Makes a call as the first operator. */
+export async function operate<T = any>(method: string, path: string, body?: unknown): Promise<T> {
+  return (await operator()).api.call<T>(method, path, body);
+}
+
+/** Registers a trader who has no account. */
+export async function newUser(): Promise<User> {
+  const user = userOf(unique('user-'), PASSWORD);
+  await new Bourse(SERVER).call('POST', '/v1/user', { user: user.name, password: user.password });
+  return user;
+}
+
+/** Registers a trader whose account waits for its verification. */
+export async function newApplicant(): Promise<Trader> {
+  const user = await newUser();
+  const { account } = await user.api.call('POST', '/v1/account', { documents: [PASSPORT] });
+  return { ...user, account };
+}
+
+/** Registers a trader with a verified account and money. */
+export async function newTrader(dollars = '100000.00'): Promise<Trader> {
+  const trader = await newApplicant();
+  await operate('PUT', `/v1/verification/${trader.account}`, { decision: 'verified' });
+  await deposit(trader, 'USD', dollars);
+  return trader;
+}
+
+export async function deposit({ account }: Trader, asset: string, amount: string | number): Promise<void> {
+  await operate('POST', '/v1/deposit', { account, asset, amount, reference: unique('deposit ') });
+}
+
+/** Returns a name that no other test has, even if the system has served earlier runs. */
+export function unique(prefix: string): string {
+  return prefix + randomInt(36 ** 5, 36 ** 6).toString(36);
+}
+
+function userOf(name: string, password: string): User {
+  return { name, password, api: new Bourse(SERVER, { user: name, password }) };
+}
