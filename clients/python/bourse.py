@@ -149,21 +149,33 @@ class Bourse:
 
     # --- trading ----------------------------------------------------------------------------------
 
-    def buy(self, symbol, quantity, price=None, **fields):
+    def buy(self, symbol, quantity=None, price=None, **fields):
         """Buys at the market, or at `price` or better. `fields` are further fields of POST /v1/order."""
         return self.place(symbol, "buy", quantity, price, **fields)
 
-    def sell(self, symbol, quantity, price=None, **fields):
+    def sell(self, symbol, quantity=None, price=None, **fields):
         """Sells at the market, or at `price` or better."""
         return self.place(symbol, "sell", quantity, price, **fields)
 
-    def place(self, symbol, side, quantity, price=None, **fields):
+    def place(self, symbol, side, quantity=None, price=None, **fields):
         """Places an order. It is placed once, even if the connection breaks: it has a clientOrderId."""
-        order = {"symbol": symbol, "side": side, "quantity": quantity, "clientOrderId": secrets.token_hex(16)}
-        order["orderType"] = "market" if price is None else "limit"
-        if price is not None:
-            order["price"] = price
-        return self.call("POST", "/v1/order", {**order, **fields}, repeatable=True)
+        return self.call("POST", "/v1/order", _order(symbol, side, quantity, price, **fields), repeatable=True)
+
+    def preview(self, symbol, side, quantity=None, price=None, **fields):
+        """A dry run: what the order would do now. It changes nothing."""
+        return self.call("POST", "/v1/order/preview", _order(symbol, side, quantity, price, **fields), repeatable=True)
+
+    def batch(self, *commands):
+        """Executes up to 20 commands in order, with no other command in between, and returns their results.
+
+        A command is {"place": order}, {"replace": {"id": ..., "price": ...}} or {"cancel": {"id": ...}}.
+        """
+        commands = [{"place": _order(**each["place"])} if "place" in each else each for each in commands]
+        return self.call("POST", "/v1/orders/batch", {"commands": commands})["results"]
+
+    def cancel_after(self, seconds):
+        """The dead man's switch: cancels all orders unless it is called again in time. 0 turns it off."""
+        return self.call("POST", "/v1/orders/cancel-after", {"seconds": seconds}, repeatable=True)
 
     def cancel(self, order):
         """Cancels an order by its id."""
@@ -434,6 +446,13 @@ def _object(answer):
         return content if isinstance(content, dict) else {}
     except ValueError:
         return {}
+
+
+def _order(symbol, side, quantity=None, price=None, **fields):
+    order = {
+        "symbol": symbol, "side": side, "quantity": quantity, "price": price,
+        "orderType": "market" if price is None else "limit", "clientOrderId": secrets.token_hex(16), **fields}
+    return {name: value for name, value in order.items() if value is not None}
 
 
 def _problem(status, content):

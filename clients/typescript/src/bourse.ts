@@ -3,6 +3,7 @@ import { systemClock, type Clock } from './clock.ts';
 import { EventStream, type EventStreamListener } from './event-stream.ts';
 import { followBooks, followEvents, followTrades } from './loops.ts';
 import { MarketStream, type MarketStreamListener } from './market-stream.ts';
+import type { BatchCommand, BatchResult, OrderPreview } from './order-types.ts';
 import { pathOf, Problem, request, type Query } from './request.ts';
 import { Retry } from './retry.ts';
 import { Session } from './session.ts';
@@ -25,6 +26,7 @@ export { BACKOFF, pauseBefore, systemClock, type Clock } from './clock.ts';
 export type { EventStream, EventStreamListener } from './event-stream.ts';
 export { LiveBook } from './live-book.ts';
 export type { MarketStream, MarketStreamListener, Wanted } from './market-stream.ts';
+export type * from './order-types.ts';
 export { pathOf, Problem, type Query } from './request.ts';
 export { randomId } from './signature.ts';
 export type * from './types.ts';
@@ -156,8 +158,23 @@ export class Bourse {
    * code `unknown-outcome`, the same order can be sent again.
    */
   async place(order: NewOrder): Promise<OrderAnswer> {
-    const orderType = order.price === undefined ? 'market' : 'limit';
-    return this.call('POST', '/v1/order', { clientOrderId: randomId(), orderType, ...order }, { repeatable: true });
+    return this.call('POST', '/v1/order', completed(order), { repeatable: true });
+  }
+
+  /** A dry run: what the order would do now. It changes nothing. */
+  async preview(order: NewOrder, options: CallOptions = {}): Promise<OrderPreview> {
+    return this.call('POST', '/v1/order/preview', completed(order), { repeatable: true, ...options });
+  }
+
+  /** Executes up to 20 commands in order, with no other command in between. Each has its own result. */
+  async batch(batch: readonly BatchCommand[]): Promise<readonly BatchResult[]> {
+    const commands = batch.map((command) => ('place' in command ? { place: completed(command.place) } : command));
+    return (await this.call('POST', '/v1/orders/batch', { commands })).results;
+  }
+
+  /** The dead man's switch: cancels all orders unless it is called again in time. 0 turns it off. */
+  async cancelAfter(seconds: number): Promise<{ readonly cancelTime?: number }> {
+    return this.call('POST', '/v1/orders/cancel-after', { seconds }, { repeatable: true });
   }
 
   /** Cancels an order by its id. */
@@ -256,6 +273,10 @@ export class Bourse {
   private urlOf(path: string): URL {
     return new URL(path.replace(/^\//, ''), this.url);
   }
+}
+
+function completed(order: NewOrder): NewOrder {
+  return { clientOrderId: randomId(), orderType: order.price === undefined ? 'market' : 'limit', ...order };
 }
 
 function textOf(body: unknown): string | undefined {

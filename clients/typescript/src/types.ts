@@ -4,7 +4,7 @@
  */
 
 export type Side = 'buy' | 'sell';
-export type OrderType = 'limit' | 'market' | 'stop' | 'stop-limit';
+export type OrderType = 'limit' | 'market' | 'stop' | 'stop-limit' | 'oco';
 export type TimeInForce = 'gtc' | 'day' | 'gtd' | 'ioc' | 'fok' | 'fok-budget';
 
 export interface Instrument {
@@ -32,11 +32,13 @@ export interface MarketInstrument extends Instrument {
   };
 }
 
-/** Fields of a new order. docs/protocol/exchange-rest.md explains them. */
+/** Fields of a new order. docs/orders.md explains them. */
 export interface NewOrder {
   readonly symbol: string;
   readonly side: Side;
-  readonly quantity: string | number;
+  readonly quantity?: string | number;
+  /** An amount of money, in place of the quantity. */
+  readonly amount?: string | number;
   /** Without a price, it is a market order. */
   readonly price?: string | number;
   readonly orderType?: OrderType;
@@ -45,8 +47,22 @@ export interface NewOrder {
   readonly [field: string]: unknown;
 }
 
+/** The fields of one-cancels-other, trailing stop and bracket orders, and of orders for an amount. */
+export interface OrderOptions {
+  readonly amount?: string;
+  readonly stopLimitPrice?: string;
+  readonly trailingDistance?: string;
+  readonly trailingBps?: number;
+  readonly takeProfitPrice?: string;
+  readonly stopLossPrice?: string;
+  readonly stopLossLimitPrice?: string;
+  /** The bracket order whose shares this order sells. */
+  readonly parentId?: string;
+  readonly cancelOnDisconnect?: boolean;
+}
+
 /** An order. */
-export interface Order {
+export interface Order extends OrderOptions {
   readonly id: string;
   /** Absent if the order has none. */
   readonly clientOrderId?: string;
@@ -60,12 +76,15 @@ export interface Order {
   readonly displayQuantity?: string;
   readonly quantity: string;
   readonly remainingQuantity: string;
+  /** Whether a trade has reached the stop price. */
+  readonly triggered?: boolean;
   readonly creationTime: number;
 }
 
 /** The answer to the command that places an order. */
 export interface OrderAnswer {
   readonly id: string;
+  readonly quantity?: string;
   readonly filledQuantity?: string;
   readonly remainingQuantity?: string;
   readonly status?: 'new' | 'filled' | 'cancelled';
@@ -140,16 +159,16 @@ interface OfOrder {
 /** An event of an order of the account. */
 export type AccountEvent = OfOrder &
   (
-    | (Pick<
-        Order,
-        'orderType' | 'timeInForce' | 'postOnly' | 'price' | 'stopPrice' | 'displayQuantity' | 'quantity'
-      > & {
-        readonly event: 'accepted';
-      })
+    | (Pick<Order, 'orderType' | 'timeInForce' | 'postOnly' | 'price' | 'stopPrice' | 'displayQuantity' | 'quantity'> &
+        OrderOptions & { readonly event: 'accepted' })
     | (Execution & { readonly event: 'executed'; readonly remainingQuantity: string })
     | {
         readonly event: 'replaced';
-        readonly price: string;
+        readonly price?: string;
+        readonly stopPrice?: string;
+        readonly stopLimitPrice?: string;
+        /** Whether the exchange changed the order, and not the account. */
+        readonly automatic?: boolean;
         readonly quantity: string;
         readonly remainingQuantity: string;
       }

@@ -44,7 +44,7 @@ export class Blotter {
             ...rest,
             quantity,
             remainingQuantity,
-            ...(isZero(event.price) ? {} : { price: event.price }),
+            ...(isZero(event.price ?? '0') ? {} : { price: event.price }),
           });
         }
         break;

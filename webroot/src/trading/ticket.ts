@@ -25,6 +25,7 @@ export const TIMES: Record<OrderType, readonly TicketTime[]> = {
   limit: ['gtc', 'day', 'gtd', 'ioc', 'fok'],
   market: ['ioc', 'fok'],
   stop: ['ioc'],
+  oco: ['gtc', 'day', 'gtd'],
   'stop-limit': ['gtc', 'day', 'gtd', 'ioc'],
 };
 
