@@ -110,10 +110,11 @@ paths:
       x-roles: [operator, auditor]
       parameters:
         - {name: offset, in: query, schema: {type: integer, minimum: 0, maximum: 10000000, default: 0}, description: Number of users to skip}
+        - {name: search, in: query, schema: {type: string, minLength: 1, maxLength: 64}, description: 'Part of a name, a role or an account number'}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of users}
       responses:
         '200':
-          description: A page of users, and the number of all users
+          description: A page of users, and the number of all that match
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Users'}
@@ -164,6 +165,28 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/UserChange'}
+      responses:
+        '200':
+          description: The user after the change
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/User'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/users/{user}/role:
+    put:
+      operationId: changeRole
+      summary: Give a user another role
+      description: >-
+        Roles: operator. API keys cannot make this call. All sessions of the user end, and its keys are revoked.
+        The owner of an account and the last operator keep their roles.
+      x-roles: [operator]
+      parameters:
+        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RoleChange'}
       responses:
         '200':
           description: The user after the change
@@ -227,11 +250,13 @@ paths:
       operationId: audit
       summary: Read the audit log
       description: >-
-        Roles: auditor. The log has the calls of operators, except public ones. It also has the calls of all users about logins, passwords,
+        Roles: operator, auditor. The log has the calls of operators, except public ones. It also has the calls of all users about logins, passwords,
         users and keys. For the next page, set after to next. The last page has no next, and other pages can be short or empty.
-      x-roles: [auditor]
+      x-roles: [operator, auditor]
       parameters:
-        - {name: after, in: query, schema: {type: integer, format: int64, minimum: 0, default: 0}, description: Only entries with a higher number}
+        - {name: after, in: query, schema: {type: integer, format: int64, minimum: 0, default: 0}, description: Only entries that follow this one}
+        - {name: order, in: query, schema: {type: string, enum: [oldest, newest], default: oldest}, description: Which entries come first}
+        - {name: show, in: query, schema: {type: string, enum: [all, changes], default: all}, description: changes leaves out calls that only read}
         - {name: startTime, in: query, schema: {type: integer, format: int64, minimum: 0}, description: Start in microseconds since 1970 UTC}
         - {name: endTime, in: query, schema: {type: integer, format: int64, minimum: 0}, description: 'End in microseconds since 1970 UTC, exclusive'}
         - {name: user, in: query, schema: {type: string, minLength: 1, maxLength: 64}, description: Only calls of this user}
@@ -239,7 +264,7 @@ paths:
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of entries}
       responses:
         '200':
-          description: A page of entries, oldest first
+          description: A page of entries
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Audit'}
@@ -249,9 +274,9 @@ paths:
       operationId: checkAudit
       summary: Check that no entry of the audit log was changed or removed
       description: >-
-        Roles: auditor. The hash of each entry covers the entry before. A response checks some thousand entries. If it has next, set after to
+        Roles: operator, auditor. The hash of each entry covers the entry before. A response checks some thousand entries. If it has next, set after to
         next to check the following ones. Note last and hash elsewhere: if newer entries are removed together, only your note shows it.
-      x-roles: [auditor]
+      x-roles: [operator, auditor]
       parameters:
         - {name: after, in: query, schema: {type: integer, format: int64, minimum: 0, default: 0}, description: Check entries with a higher number}
       responses:
@@ -883,6 +908,21 @@ paths:
               schema: {$ref: '#/components/schemas/DocumentFile'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/verification/{account}:
+    get:
+      operationId: verification
+      summary: Get the documents of an account and the state of its verification
+      description: >-
+        Roles: trader, operator, auditor. Traders see only their own account.
+      x-roles: [trader, operator, auditor]
+      parameters:
+        - {name: account, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Account number}
+      responses:
+        '200':
+          description: The verification
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Verification'}
+        default: {$ref: '#/components/responses/Refused'}
     put:
       operationId: verify
       summary: Verify, reject or suspend an account
@@ -936,6 +976,21 @@ paths:
               schema: {$ref: '#/components/schemas/Asset'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/assets/{asset}/approvalLimit:
+    get:
+      operationId: approvalLimit
+      summary: Get the amount up to which transfers need no approval
+      description: >-
+        Roles: operator, auditor.
+      x-roles: [operator, auditor]
+      parameters:
+        - {name: asset, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the asset}
+      responses:
+        '200':
+          description: The limit
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ApprovalLimitSet'}
+        default: {$ref: '#/components/responses/Refused'}
     put:
       operationId: setApprovalLimit
       summary: Set the amount up to which transfers need no approval
@@ -2242,6 +2297,12 @@ components:
       properties:
         total: {type: integer, description: Number of all users}
         users: {type: array, items: {$ref: '#/components/schemas/User'}}
+    RoleChange:
+      type: object
+      additionalProperties: false
+      required: [role]
+      properties:
+        role: {type: string, enum: [trader, operator, auditor]}
     UserChange:
       type: object
       additionalProperties: false
@@ -2726,10 +2787,12 @@ components:
     Verification:
       type: object
       additionalProperties: false
-      required: [account, since, user, documents]
+      required: [account, verification, since, user, documents]
       properties:
+        verification: {type: string, enum: [none, pending, verified, rejected, suspended]}
+        reason: {type: string, description: Why an operator has rejected the documents}
         account: {type: integer, description: Account number}
-        since: {type: integer, description: 'Time of the request, microseconds since 1970 UTC'}
+        since: {type: integer, description: 'Time of the request or decision, microseconds since 1970 UTC'}
         user: {type: string, description: Owner of the account}
         documents: {type: array, items: {$ref: '#/components/schemas/DocumentKept'}}
     Verifications:
@@ -2745,7 +2808,7 @@ components:
       required: [decision]
       properties:
         decision: {type: string, enum: [verified, rejected, suspended]}
-        reason: {type: string, maxLength: 500, description: Text that is stored with the decision}
+        reason: {type: string, maxLength: 500, description: Text that is stored with the decision. The trader sees the reason of a rejection}
     Asset:
       type: object
       additionalProperties: false

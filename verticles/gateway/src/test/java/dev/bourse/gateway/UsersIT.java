@@ -189,7 +189,35 @@ class UsersIT {
         assertThat(verify.getJsonObject("parameters"))
                 .isEqualTo(new JsonObject().put("account", "4000").put("decision", "verified"));
         assertThat(all).doesNotContain(PASSWORD).doesNotContain("a wrong password");
-        assertThat(gateway.call("GET", "/v1/audit", operator, null).status()).isEqualTo(403);
+    }
+
+    @Test
+    void theAuditLogCanBeReadBackwardsAndWithoutReads() {
+        String token = gateway.user(operator, "browsing", "operator");
+        expect(200, gateway.call("GET", "/v1/audit", token, null));
+        gateway.key(token);
+
+        List<JsonObject> newest = entries("&user=browsing&order=newest");
+
+        assertThat(newest).extracting(entry -> entry.getString("call")).containsExactly("createKey", "audit", "logIn");
+        assertThat(entries("&user=browsing&order=newest&show=changes&after="
+                        + newest.getFirst().getLong("number")))
+                .containsExactly(newest.getLast());
+        expect(200, gateway.call("PUT", "/v1/users/browsing/role", operator, JsonObject.of("role", "auditor")));
+    }
+
+    @Test
+    void aNewRoleEndsSessionsAndRevokesKeys() {
+        String token = gateway.user(operator, "promoted", "trader");
+        ApiKey key = gateway.key(token);
+
+        expect(200, gateway.call("PUT", "/v1/users/promoted/role", operator, JsonObject.of("role", "auditor")));
+
+        assertThat(gateway.call("GET", "/v1/key", token, null).status()).isEqualTo(401);
+        assertThat(gateway.signed(key, "GET", "/v1/key", null).status()).isEqualTo(401);
+        Answer found =
+                expect(200, gateway.call("GET", "/v1/users?search=Promot", gateway.logIn("promoted", PASSWORD), null));
+        assertThat(found.json().getInteger("total")).isEqualTo(1);
     }
 
     private static List<JsonObject> entries(String query) {

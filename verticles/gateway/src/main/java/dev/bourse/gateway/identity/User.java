@@ -44,6 +44,12 @@ public record User(
         return next(enable, registered, enable ? credentials : credentials.withoutSessions(), claim);
     }
 
+    /** Changes the role. Ends all sessions and revokes all keys, because they were issued for the old role. */
+    public User withRole(Role newRole) {
+        UserCredentials onlyPassword = credentials.withPassword(credentials.passwordHash(), false);
+        return new User(name, newRole, version + 1, createdMillis, enabled, false, onlyPassword, claim);
+    }
+
     /** Ends all sessions. */
     public User withoutSessions() {
         return with(credentials.withoutSessions());

@@ -58,6 +58,11 @@ public final class AccountCalls {
     public void addTo(Calls calls) {
         calls.put(Call.OPEN_ACCOUNT, this::open)
                 .put(Call.VERIFICATIONS, request -> exchange.caughtUp().map(caughtUp -> verifications(request)))
+                .put(
+                        Call.VERIFICATION,
+                        request -> exchange.caughtUp()
+                                .map(caughtUp -> Reply.ok(
+                                        verification(accounts.read(request.principal(), request.parameters())))))
                 .put(Call.VERIFY, this::verify)
                 .put(Call.KILL_SWITCH, this::killSwitch);
     }
@@ -135,22 +140,26 @@ public final class AccountCalls {
     private Reply verifications(Request request) {
         long limit = request.parameters().whole("limit", 1, 1_000, 100);
         JsonArray queue = new JsonArray();
-        exchange.model().pending().stream()
-                .limit(limit)
-                .forEach(account -> queue.add(new JsonObject()
-                        .put("account", account.id())
-                        .put("since", account.kycMicros())
-                        .put(
-                                "user",
-                                users.ofAccount(account.id()).map(User::name).orElse(""))
-                        .put(
-                                "documents",
-                                Documents.documents(users.ofAccount(account.id())
-                                        .flatMap(User::claim)
-                                        .map(AccountClaim::documents)
-                                        .orElse(List.of())))));
+        exchange.model().pending().stream().limit(limit).forEach(account -> queue.add(verification(account)));
         return Reply.ok(
                 new JsonObject().put("total", exchange.model().pending().size()).put("verifications", queue));
+    }
+
+    /** Only a rejection shows its reason, since the trader must know what to send instead. */
+    private JsonObject verification(Account account) {
+        Optional<User> owner = users.ofAccount(account.id());
+        Optional<AccountClaim> claim = owner.flatMap(User::claim);
+        JsonObject json = new JsonObject()
+                .put("account", account.id())
+                .put("verification", Fields.word(account.kyc()))
+                .put("since", account.kycMicros())
+                .put("user", owner.map(User::name).orElse(""))
+                .put(
+                        "documents",
+                        Documents.documents(claim.map(AccountClaim::documents).orElse(List.of())));
+        claim.filter(decided -> decided.decision().equals(Fields.word(Kyc.REJECTED)))
+                .ifPresent(rejected -> json.put("reason", rejected.reason()));
+        return json;
     }
 
     /** Stores the decision before it takes effect, so that the operator of each decision is known. */

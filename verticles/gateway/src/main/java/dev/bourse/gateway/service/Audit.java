@@ -40,6 +40,11 @@ public final class Audit {
     private static final Set<Call> URGENT =
             EnumSet.of(Call.LOG_OUT, Call.KILL_SWITCH, Call.HALT_MARKET, Call.CHANGE_PHASE, Call.CANCEL_INSTRUMENT);
 
+    private static final List<String> READS = EnumSet.allOf(Call.class).stream()
+            .filter(call -> call.scope() == Scope.READ)
+            .map(Call::operation)
+            .toList();
+
     private final AuditLog log;
     private final ChangedValues values;
     private final Clock clock;
@@ -103,12 +108,15 @@ public final class Audit {
     Future<Reply> read(Request request) {
         Fields parameters = request.parameters();
         AuditQuery query = new AuditQuery(
-                parameters.whole("after", 0, Long.MAX_VALUE, 0),
                 parameters.whole("startTime", 0, Long.MAX_VALUE, 0) / 1_000,
                 parameters.whole("endTime", 0, Long.MAX_VALUE, Long.MAX_VALUE) / 1_000,
                 parameters.text("user", MAX_NAME_LENGTH, ""),
                 parameters.text("call", MAX_NAME_LENGTH, ""),
-                (int) parameters.whole("limit", 1, 1_000, 100));
+                parameters.text("show", MAX_NAME_LENGTH, "all").equals("changes") ? READS : List.of(),
+                new AuditQuery.Paging(
+                        parameters.text("order", MAX_NAME_LENGTH, "oldest").equals("newest"),
+                        parameters.whole("after", 0, Long.MAX_VALUE, 0),
+                        (int) parameters.whole("limit", 1, 1_000, 100)));
         return log.read(query).map(page -> {
             JsonArray entries = new JsonArray();
             page.entries().forEach(entry -> entries.add(document(entry)));

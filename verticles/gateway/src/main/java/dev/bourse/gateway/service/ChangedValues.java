@@ -29,7 +29,8 @@ public final class ChangedValues {
             case CREATE_KEY, REVOKE_KEY, CHANGE_PASSWORD ->
                 user(request.principal().user());
             case CREATE_USER -> user(text(request.body(), "user"));
-            case CHANGE_USER, RESET_PASSWORD, END_SESSIONS, REVOKE_USER_KEY -> user(text(request.parameters(), "user"));
+            case CHANGE_USER, CHANGE_ROLE, RESET_PASSWORD, END_SESSIONS, REVOKE_USER_KEY ->
+                user(text(request.parameters(), "user"));
             case VERIFY, KILL_SWITCH -> account(text(request.parameters(), "account"));
             case DEPOSIT -> account(text(request.body(), "account"));
             case CHANGE_TRANSFER -> transfer(text(request.parameters(), "id"));

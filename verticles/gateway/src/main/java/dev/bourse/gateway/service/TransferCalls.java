@@ -58,6 +58,7 @@ public final class TransferCalls {
                 .put(Call.TRANSFERS, request -> exchange.caughtUp().map(caughtUp -> transfers(request)))
                 .put(Call.CHANGE_TRANSFER, request -> exchange.caughtUp().compose(caughtUp -> change(request)))
                 .put(Call.CORRECT_TRANSFER, request -> exchange.caughtUp().compose(caughtUp -> correct(request)))
+                .put(Call.APPROVAL_LIMIT, request -> exchange.caughtUp().map(caughtUp -> approvalLimit(request)))
                 .put(Call.SET_APPROVAL_LIMIT, this::setApprovalLimit);
     }
 
@@ -190,6 +191,12 @@ public final class TransferCalls {
             }
             return exchange.reached(answer.lastOutput()).map(reached -> Reply.ok(Documents.transfer(transfer)));
         });
+    }
+
+    private Reply approvalLimit(Request request) {
+        Asset asset = asset(request.parameters());
+        long units = exchange.model().transfers().approvalLimit(asset);
+        return Reply.ok(new JsonObject().put("amount", asset.text(units)));
     }
 
     private Future<Reply> setApprovalLimit(Request request) {

@@ -15,6 +15,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Locale;
 
 /** Manages users for operators. Each change takes effect at once, also on open connections. */
 public final class UserCalls {
@@ -52,6 +53,7 @@ public final class UserCalls {
                 .putIndependent(Call.USERS, this::list)
                 .putIndependent(Call.USER, request -> Future.succeededFuture(Reply.ok(details(requestedUser(request)))))
                 .putIndependent(Call.CHANGE_USER, this::change)
+                .putIndependent(Call.CHANGE_ROLE, this::changeRole)
                 .putIndependent(Call.RESET_PASSWORD, this::resetPassword)
                 .putIndependent(Call.END_SESSIONS, this::endSessions)
                 .putIndependent(
@@ -76,13 +78,47 @@ public final class UserCalls {
 
     private Future<Reply> list(Request request) {
         Fields parameters = request.parameters();
+        String search = parameters.text("search", 64, "").toLowerCase(Locale.ROOT);
+        List<User> matching =
+                users.all().stream().filter(user -> matches(user, search)).toList();
         JsonArray found = new JsonArray();
-        users.all().stream()
+        matching.stream()
                 .skip(parameters.whole("offset", 0, 10_000_000, 0))
                 .limit(parameters.whole("limit", 1, 1_000, 100))
                 .forEach(user -> found.add(document(user)));
         return Future.succeededFuture(
-                Reply.ok(new JsonObject().put("total", users.all().size()).put("users", found)));
+                Reply.ok(new JsonObject().put("total", matching.size()).put("users", found)));
+    }
+
+    private static boolean matches(User user, String search) {
+        return user.name().contains(search)
+                || user.role().word().equals(search)
+                || user.claim()
+                        .filter(claim -> String.valueOf(claim.account()).equals(search))
+                        .isPresent();
+    }
+
+    private Future<Reply> changeRole(Request request) {
+        Role role = request.body().choice("role", ROLES);
+        User user = requestedUser(request);
+        if (role == user.role()) {
+            return Future.succeededFuture(Reply.ok(details(user)));
+        }
+        return changes.change(user.name(), newest -> withRole(newest, role))
+                .map(changed -> Reply.ok(details(requestedUser(request))));
+    }
+
+    private User withRole(User user, Role role) {
+        if (isLastOperator(user)) {
+            throw Problem.of(ErrorCode.LAST_OPERATOR, "The last operator must stay one. Create another one first");
+        }
+        if (user.claim().isPresent() || InternalUsers.isInternal(user)) {
+            throw Problem.of(
+                            ErrorCode.CONFLICT,
+                            "The owner of an account and the user of a program keep their roles. Create another user")
+                    .field("role");
+        }
+        return user.withRole(role);
     }
 
     private Future<Reply> change(Request request) {

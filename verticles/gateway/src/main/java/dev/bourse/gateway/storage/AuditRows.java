@@ -25,17 +25,17 @@ final class AuditRows {
         FROM gateway.audit WHERE number > $1 ORDER BY number LIMIT $2\
         """;
 
-    /** The entries with their results. */
-    static final String ENTRIES = """
+    /** The entries with their results. The direction of the comparison and of the order is left open. */
+    private static final String ENTRIES = """
         SELECT entry.number, entry.time, entry.user_name, entry.role, entry.credential, entry.address, entry.call,
             entry.parameters::text, coalesce(result.status, entry.status) AS status,
             coalesce(result.code, entry.code) AS code,
             coalesce(result.old_value, entry.old_value)::text AS old_value,
             coalesce(result.new_value, entry.new_value)::text AS new_value
         FROM gateway.audit AS entry LEFT JOIN gateway.audit AS result ON result.result_of = entry.number
-        WHERE entry.result_of IS NULL AND entry.number > $1 AND entry.time >= $2 AND entry.time < $3
-            AND ($4 = '' OR entry.user_name = $4) AND ($5 = '' OR entry.call = $5)
-        ORDER BY entry.number LIMIT $6\
+        WHERE entry.result_of IS NULL AND entry.number %s $1 AND entry.time >= $2 AND entry.time < $3
+            AND ($4 = '' OR entry.user_name = $4) AND ($5 = '' OR entry.call = $5) AND entry.call <> ALL ($7)
+        ORDER BY entry.number %s LIMIT $6\
         """;
 
     /** The end of the year 9999. */
@@ -62,14 +62,20 @@ final class AuditRows {
                 link.hash());
     }
 
+    static String select(AuditQuery query) {
+        return query.paging().newestFirst() ? ENTRIES.formatted("<", "DESC") : ENTRIES.formatted(">", "ASC");
+    }
+
     static Tuple of(AuditQuery query) {
+        AuditQuery.Paging paging = query.paging();
         return Tuple.of(
-                query.after(),
+                paging.newestFirst() && paging.after() == 0 ? Long.MAX_VALUE : paging.after(),
                 time(query.fromMillis()),
                 time(query.toMillis()),
                 query.user(),
                 query.call(),
-                query.limit() + 1);
+                paging.limit() + 1,
+                query.omittedCalls().toArray(String[]::new));
     }
 
     static AuditLink link(Row row) {

@@ -73,12 +73,13 @@ final class DatabaseAuditLog implements AuditLog {
     @Override
     public Future<Page> read(AuditQuery query) {
         return entries.flush()
-                .compose(written -> tables.execute(AuditRows.ENTRIES, AuditRows.of(query)))
+                .compose(written -> tables.execute(AuditRows.select(query), AuditRows.of(query)))
                 .map(rows -> {
                     List<AuditEntry> found = new ArrayList<>();
                     rows.forEach(row -> found.add(AuditRows.entry(row)));
-                    boolean more = found.size() > query.limit();
-                    List<AuditEntry> page = more ? found.subList(0, query.limit()) : found;
+                    int limit = query.paging().limit();
+                    boolean more = found.size() > limit;
+                    List<AuditEntry> page = more ? found.subList(0, limit) : found;
                     return new Page(page, more ? page.getLast().number() : 0);
                 });
     }

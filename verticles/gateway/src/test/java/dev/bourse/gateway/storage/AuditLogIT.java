@@ -129,7 +129,7 @@ class AuditLogIT {
     }
 
     private List<String> read() {
-        AuditQuery all = new AuditQuery(0, 0, Long.MAX_VALUE, "", "", 100);
+        AuditQuery all = new AuditQuery(0, Long.MAX_VALUE, "", "", List.of(), new AuditQuery.Paging(false, 0, 100));
         return on(() -> database.audit().read(all)).entries().stream()
                 .map(entry -> entry.caller().user())
                 .toList();
