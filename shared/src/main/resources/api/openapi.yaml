@@ -80,7 +80,7 @@ paths:
           description: The new user and the tokens of its session
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/Demo'}
+              schema: {$ref: '#/components/schemas/Tokens'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/user/password:
     put:
@@ -310,7 +310,9 @@ paths:
     put:
       operationId: refresh
       summary: Get new tokens for your session
-      description: Send no access token with this call. Each refresh token works once. If it is used again, the session ends.
+      description: >-
+        Send no access token with this call. Each refresh token works once. If it is used again, the session ends. A page that logged in with
+        its origin in the header Bourse-Page sends that header and its cookie instead of a body.
       x-roles: [public]
       security: []
       requestBody:
@@ -700,14 +702,14 @@ paths:
   /v1/positions:
     get:
       operationId: positions
-      summary: List the positions and open orders of an account by instrument
-      description: 'Roles: trader, operator, auditor. Traders see only their own account. Positions count trades, but not deposits and withdrawals.'
+      summary: List the positions of an account with their profit, and its equity
+      description: 'Roles: trader, operator, auditor. Traders see only their own account. Profits follow the average cost method.'
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: query, schema: {type: integer, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
       responses:
         '200':
-          description: A position for each instrument in which the account has traded or placed orders
+          description: A position for each instrument that the account has held or placed orders in
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Positions'}
@@ -1894,6 +1896,38 @@ paths:
                   sequence: {type: integer, description: Sequence of the last change that the report includes}
                   time: {type: integer, description: 'Time of that change, microseconds since 1970 UTC'}
         default: {$ref: '#/components/responses/Refused'}
+  /v1/reports/orders:
+    x-group: reporting
+    get:
+      operationId: orderHistory
+      x-roles: [trader, operator, auditor]
+      summary: List all orders, newest first
+      description: >-
+        Roles: trader, operator, auditor. Traders see only their own account. The report goes back for years. For the next page, set before to
+        next. The last page has no next.
+      parameters:
+        - {$ref: '#/components/parameters/ReportAccount'}
+        - {$ref: '#/components/parameters/ReportSymbol'}
+        - {$ref: '#/components/parameters/ReportStart'}
+        - {$ref: '#/components/parameters/ReportEnd'}
+        - {$ref: '#/components/parameters/ReportBefore'}
+        - {$ref: '#/components/parameters/ReportLimit'}
+        - {$ref: '#/components/parameters/ReportFormat'}
+      responses:
+        '200':
+          description: A page of orders
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [rows, sequence, time]
+                additionalProperties: false
+                properties:
+                  rows: {type: array, items: {$ref: '#/components/schemas/ReportedOrder'}}
+                  next: {type: string, description: Use it as before to get the next page. Missing on the last page}
+                  sequence: {type: integer, description: Sequence of the last change that the report includes}
+                  time: {type: integer, description: 'Time of that change, microseconds since 1970 UTC'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/reports/tax:
     x-group: reporting
     get:
@@ -2371,20 +2405,12 @@ components:
     Tokens:
       type: object
       additionalProperties: false
-      required: [accessToken, refreshToken, tokenType, expiresIn]
-      properties:
-        accessToken: {type: string, description: 'Token for the header Authorization, after Bearer'}
-        refreshToken: {type: string, description: 'Token that gets the next tokens, once'}
-        tokenType: {type: string, description: Always Bearer}
-        expiresIn: {type: integer, description: Lifetime of the access token in seconds}
-    Demo:
-      type: object
-      additionalProperties: false
-      required: [user, accessToken, refreshToken, tokenType, expiresIn]
+      required: [user, role, accessToken, tokenType, expiresIn]
       properties:
         user: {type: string}
+        role: {type: string, enum: [trader, operator, auditor]}
         accessToken: {type: string, description: 'Token for the header Authorization, after Bearer'}
-        refreshToken: {type: string, description: 'Token that gets the next tokens, once'}
+        refreshToken: {type: string, description: 'Token that gets the next tokens, once. With the header Bourse-Page, it is in a cookie instead'}
         tokenType: {type: string, description: Always Bearer}
         expiresIn: {type: integer, description: Lifetime of the access token in seconds}
     EndedSessions:
@@ -2668,10 +2694,11 @@ components:
     Position:
       type: object
       additionalProperties: false
-      required: [symbol, quantity, boughtQuantity, boughtValue, soldQuantity, soldValue, openBuyQuantity, openSellQuantity, fees]
+      required: [symbol, quantity, boughtQuantity, boughtValue, soldQuantity, soldValue, openBuyQuantity, openSellQuantity, fees,
+        asset, cost, value, realisedProfit, unrealisedProfit, dayProfit]
       properties:
         symbol: {type: string}
-        quantity: {$ref: '#/components/schemas/Decimal', description: boughtQuantity minus soldQuantity}
+        quantity: {$ref: '#/components/schemas/Decimal', description: 'Bought and deposited, minus sold and withdrawn'}
         boughtQuantity: {$ref: '#/components/schemas/Decimal'}
         boughtValue: {$ref: '#/components/schemas/Decimal', description: 'In the quote asset, without fees'}
         soldQuantity: {$ref: '#/components/schemas/Decimal'}
@@ -2679,12 +2706,34 @@ components:
         openBuyQuantity: {$ref: '#/components/schemas/Decimal', description: Open quantity of buy orders}
         openSellQuantity: {$ref: '#/components/schemas/Decimal', description: Open quantity of sell orders}
         fees: {$ref: '#/components/schemas/Decimal', description: Paid fees in the quote asset}
+        averagePrice: {$ref: '#/components/schemas/Decimal', description: 'cost divided by quantity, rounded. Missing without a quantity or a trade'}
+        markPrice: {$ref: '#/components/schemas/Decimal', description: 'Price of the last trade. Missing before the first'}
+        asset: {type: string, description: The quote asset}
+        cost: {$ref: '#/components/schemas/Decimal', description: 'What the held quantity has cost, without fees'}
+        value: {$ref: '#/components/schemas/Decimal', description: 'The held quantity at the price of the last trade'}
+        realisedProfit: {$ref: '#/components/schemas/Decimal', description: 'Profit of sales against the average price, minus all fees'}
+        unrealisedProfit: {$ref: '#/components/schemas/Decimal', description: 'value minus cost'}
+        dayProfit: {$ref: '#/components/schemas/Decimal', description: 'Change of both profits in this trading day'}
+    PositionTotal:
+      type: object
+      additionalProperties: false
+      required: [asset, cost, value, realisedProfit, unrealisedProfit, dayProfit, cash, equity]
+      properties:
+        asset: {type: string, description: The quote asset}
+        cost: {$ref: '#/components/schemas/Decimal', description: 'What the held quantity has cost, without fees'}
+        value: {$ref: '#/components/schemas/Decimal', description: 'The held quantity at the price of the last trade'}
+        realisedProfit: {$ref: '#/components/schemas/Decimal', description: 'Profit of sales against the average price, minus all fees'}
+        unrealisedProfit: {$ref: '#/components/schemas/Decimal', description: 'value minus cost'}
+        dayProfit: {$ref: '#/components/schemas/Decimal', description: 'Change of both profits in this trading day'}
+        cash: {$ref: '#/components/schemas/Decimal', description: 'Balance of the asset, available and held'}
+        equity: {$ref: '#/components/schemas/Decimal', description: 'cash plus value'}
     Positions:
       type: object
       additionalProperties: false
-      required: [positions, since, sequence]
+      required: [positions, totals, since, sequence]
       properties:
         positions: {type: array, items: {$ref: '#/components/schemas/Position'}}
+        totals: {type: array, items: {$ref: '#/components/schemas/PositionTotal'}, description: Sums for each quote asset}
         since: {type: integer, description: 'Only trades after this sequence are counted, or all trades if it is 0. Open orders are complete'}
         sequence: {type: integer, description: Sequence of the last change that the response includes}
     Deposit:
@@ -3531,6 +3580,23 @@ components:
               name: {type: string}
               value: {type: string, description: A decimal number. Missing if it was not known}
         bytes: {type: string, description: 'The row in a batch of signals, in hexadecimal digits'}
+    ReportedOrder:
+      type: object
+      additionalProperties: false
+      required: [time, orderId, account, symbol, side, orderType, quantity, filledQuantity, status]
+      properties:
+        time: {type: integer, description: 'Arrival of the order, microseconds since 1970 UTC'}
+        orderId: {type: string}
+        account: {type: integer}
+        symbol: {type: string}
+        side: {type: string, enum: [buy, sell]}
+        orderType: {type: string}
+        price: {$ref: '#/components/schemas/Decimal', description: 'The last limit. Missing if the order had none'}
+        quantity: {$ref: '#/components/schemas/Decimal', description: 'Whole quantity'}
+        filledQuantity: {$ref: '#/components/schemas/Decimal', description: 'Executed quantity'}
+        averagePrice: {$ref: '#/components/schemas/Decimal', description: 'Rounded. Missing without an execution'}
+        status: {type: string, enum: [new, filled, cancelled]}
+        cancelReason: {type: string}
     ReportedTrade:
       type: object
       additionalProperties: false

@@ -118,6 +118,55 @@ class OriginsIT {
                         refused -> assertThat(refused.getStatus()).isEqualTo(403));
     }
 
+    @Test
+    void aPageKeepsItsSessionInACookieThatAllItsWindowsCanUse() {
+        Answer login = logInFrom(PAGE, "paula");
+        assertThat(login.json().fieldNames()).doesNotContain("refreshToken");
+        assertThat(login.headers().get("set-cookie"))
+                .startsWith("__Host-bourse-session=")
+                .endsWithIgnoringCase("; Path=/; Secure; HttpOnly; SameSite=Strict");
+
+        Map<String, String> window = Map.of("Bourse-Page", PAGE, "Cookie", cookie(login));
+        expect(200, gateway.call("PUT", "/v1/session", window, ""));
+        JsonObject second =
+                expect(200, gateway.call("PUT", "/v1/session", window, "")).json();
+        assertThat(second.getMap())
+                .containsEntry("user", "paula")
+                .containsEntry("role", "trader")
+                .doesNotContainKey("refreshToken");
+
+        Map<String, String> out =
+                Map.of("Bourse-Page", PAGE, "Authorization", "Bearer " + second.getString("accessToken"));
+        assertThat(gateway.call("DELETE", "/v1/session", out, "").headers().get("set-cookie"))
+                .contains("Max-Age=0");
+        assertThat(gateway.call("PUT", "/v1/session", window, "").code()).isEqualTo("invalid-refresh-token");
+    }
+
+    @Test
+    void theCookieIsOfNoUseToAForgedRequest() {
+        String page = "http://127.0.0.1:8080";
+        String cookie = cookie(logInFrom(page, "victor"));
+
+        assertThat(cookie).startsWith("bourse-session8080=");
+        expect(400, gateway.call("PUT", "/v1/session", Map.of("Cookie", cookie), ""));
+        expect(401, gateway.call("DELETE", "/v1/orders/all", Map.of("Cookie", cookie, "Bourse-Page", page), ""));
+        expect(401, gateway.call("PUT", "/v1/session", Map.of("Bourse-Page", page), ""));
+        expect(400, gateway.call("PUT", "/v1/session", Map.of("Cookie", cookie, "Bourse-Page", "yes"), ""));
+    }
+
+    private static Answer logInFrom(String page, String user) {
+        String body = new JsonObject()
+                .put("user", user)
+                .put("password", TestGateway.PASSWORD)
+                .encode();
+        expect(201, gateway.call("POST", "/v1/user", Map.of(), body));
+        return expect(201, gateway.call("POST", "/v1/session", Map.of("Bourse-Page", page), body));
+    }
+
+    private static String cookie(Answer answer) {
+        return answer.headers().getOrDefault("set-cookie", "").replaceFirst(";.*", "");
+    }
+
     private static Future<WebSocket> socket(Map<String, String> headers) {
         WebSocketConnectOptions options = new WebSocketConnectOptions()
                 .setHost("127.0.0.1")

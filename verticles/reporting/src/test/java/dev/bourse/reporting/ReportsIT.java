@@ -155,7 +155,7 @@ class ReportsIT {
         assertThat(Files.readString(page)).isEqualTo(current);
         assertThat(formats)
                 .containsExactlyInAnyOrderElementsOf(
-                        Stream.of("trades", "tax", "settlement", "execution", "compliance", "reconciliation")
+                        Stream.of("trades", "orders", "tax", "settlement", "execution", "compliance", "reconciliation")
                                 .flatMap(report -> Stream.of(report + " csv", report + " json"))
                                 .toList());
     }

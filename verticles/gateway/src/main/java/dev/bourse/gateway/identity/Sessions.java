@@ -29,6 +29,7 @@ public final class Sessions {
 
     private final SigningKey access;
     private final Secret refresh;
+    private final Secret reusable;
     private final Users users;
     private final Terms terms;
     private final Consumer<SessionState> changes;
@@ -59,7 +60,7 @@ public final class Sessions {
     public record Tokens(String accessToken, String refreshToken, long expiresInSeconds) {}
 
     /**
-     * @param secret the keys of both kinds of tokens are derived from it
+     * @param secret the keys of all kinds of tokens are derived from it
      * @param users the users to whom the sessions belong
      * @param changes receives each change that is made here, for the other gateways
      */
@@ -69,6 +70,7 @@ public final class Sessions {
         this.changes = changes;
         access = SigningKey.of(secret, "access-token");
         refresh = secret.derive("refresh-token");
+        reusable = secret.derive("reusable-refresh-token");
         // All gateways with the same secret are one issuer.
         issuer = secret.derive("issuer").text().substring(0, 22);
         ended = new EndedList(issuer, access, terms);
@@ -99,20 +101,31 @@ public final class Sessions {
      */
     public SessionState refresh(String token, long nowMillis) {
         SessionState before = RefreshToken.read(token, refresh)
+                .or(() -> RefreshToken.read(token, reusable))
                 .filter(read -> nowMillis < read.expiresMillis() && isLive(read.id(), read.user(), nowMillis))
                 .orElseThrow(() -> invalid("The refresh token is not valid, or its session has ended. Log in again"));
         SessionState known = sessions.getOrDefault(before.id(), before);
-        if (before.refreshes() < known.refreshes()) {
+        if (before.refreshes() < known.refreshes() && !isReusable(token)) {
             throw reused(known, nowMillis);
         }
         SessionState next = new SessionState(
                 before.id(),
                 before.user(),
-                before.refreshes() + 1,
+                Math.max(before.refreshes(), known.refreshes()) + 1,
                 nowMillis + terms.refresh().toMillis(),
                 false);
         sessions.put(next.id(), next);
         return next;
+    }
+
+    /** Makes a new refresh token work many times, for a cookie that all windows of a browser share. */
+    public String reusable(String refreshToken) {
+        return RefreshToken.write(RefreshToken.read(refreshToken, refresh).orElseThrow(), reusable);
+    }
+
+    /** Returns true if a token comes from {@link #reusable}. */
+    public boolean isReusable(String refreshToken) {
+        return RefreshToken.read(refreshToken, reusable).isPresent();
     }
 
     /** Ends a session whose refresh token was used twice, and returns the error for the client. */

@@ -126,4 +126,14 @@ public final class Account {
     Position positionOf(ListedInstrument instrument) {
         return positions.computeIfAbsent(instrument.id(), added -> new Position());
     }
+
+    /** Adds to a position what the balance of its base asset has gained without a trade, or removes what it lost. */
+    void transferred(ListedInstrument instrument, long unitsBefore) {
+        long lot = instrument.baseUnits(1);
+        long lots = balance(instrument.base()).total() / lot - unitsBefore / lot;
+        if (lots != 0) {
+            Position position = positionOf(instrument);
+            position.basis = position.basis.change(lots, 0, instrument.prices);
+        }
+    }
 }

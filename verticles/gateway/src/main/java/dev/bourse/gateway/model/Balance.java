@@ -15,6 +15,11 @@ public final class Balance {
         return held;
     }
 
+    /** The available and the held amount. */
+    public long total() {
+        return available + held;
+    }
+
     void hold(long amount) {
         available -= amount;
         held += amount;

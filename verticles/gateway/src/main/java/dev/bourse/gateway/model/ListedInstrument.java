@@ -2,6 +2,7 @@ package dev.bourse.gateway.model;
 
 import dev.bourse.exchange.protocol.Phase;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ public final class ListedInstrument {
     private final long tickQuoteUnits;
     private final Step lot;
     private final @Nullable Step tick;
+    final MarkPrices prices = new MarkPrices();
     int makerFeeBps;
     int takerFeeBps;
     Phase phase = Phase.CLOSED;
@@ -98,11 +100,25 @@ public final class ListedInstrument {
      * @param value what the lots cost, in smallest units of the quote asset
      */
     public String averagePrice(long lots, long value) {
+        return averagePrice(lots, BigInteger.valueOf(value));
+    }
+
+    /** The average price for a value of any size. */
+    public String averagePrice(long lots, BigInteger value) {
         int digits = tick().size().scale();
-        BigDecimal average = BigDecimal.valueOf(value, quote.decimals())
+        BigDecimal average = new BigDecimal(value, quote.decimals())
                 .divide(lot.size().multiply(BigDecimal.valueOf(lots)), digits + EXTRA_DIGITS, RoundingMode.HALF_UP)
                 .stripTrailingZeros();
         return average.setScale(Math.max(digits, average.scale())).toPlainString();
+    }
+
+    /** The price of the last trade in ticks, 0 before the first. */
+    public long lastPrice() {
+        return prices.last / tickQuoteUnits;
+    }
+
+    void traded(long priceTicks) {
+        prices.trade(value(priceTicks, 1));
     }
 
     /** Converts lots to smallest units of the base asset. */

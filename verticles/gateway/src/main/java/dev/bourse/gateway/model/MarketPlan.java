@@ -17,7 +17,7 @@ import java.util.TreeMap;
 
 /** The trading hours of the exchange's first market: the current phase and the planned transitions. Not thread-safe. */
 public final class MarketPlan {
-    private static final int MARKET = 0;
+    static final int MARKET = 0;
     private static final int MAX_NAME_LENGTH = 32;
 
     private final TreeMap<Long, Planned> planned = new TreeMap<>();

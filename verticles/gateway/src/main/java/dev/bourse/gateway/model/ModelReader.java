@@ -81,6 +81,7 @@ final class ModelReader {
                 in.getLong(),
                 in.getLong(),
                 in.getLong());
+        instrument.prices.load(in);
         model.add(instrument);
     }
 
@@ -107,6 +108,7 @@ final class ModelReader {
             position.boughtValue = in.getNumber("bought value");
             position.soldValue = in.getNumber("sold value");
             position.fees = in.getNumber("fees");
+            position.basis = CostBasis.load(in);
         }
     }
 

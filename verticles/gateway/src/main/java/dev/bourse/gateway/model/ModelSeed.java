@@ -99,6 +99,7 @@ final class ModelSeed implements ExchangeStateVisitor {
         added.makerFeeBps = state.makerFeeBps();
         added.takerFeeBps = state.takerFeeBps();
         added.phase = state.phase();
+        added.traded(state.lastPrice());
         model.add(added);
     }
 
@@ -116,9 +117,7 @@ final class ModelSeed implements ExchangeStateVisitor {
 
     @Override
     public void balance(int account, int asset, long available, long held) {
-        Balance balance = model.accountOf(account).balanceOf(asset(asset));
-        balance.available = available;
-        balance.held = held;
+        model.setBalance(model.accountOf(account), asset(asset), available, held);
     }
 
     @Override

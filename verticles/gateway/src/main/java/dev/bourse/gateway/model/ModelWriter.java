@@ -84,6 +84,7 @@ final class ModelWriter {
         out.putLong(rules.maxOrderValue());
         out.putLong(rules.maxPosition());
         out.putLong(rules.maxDayVolume());
+        instrument.prices.save(out);
     }
 
     private void account(Account account) {
@@ -117,6 +118,7 @@ final class ModelWriter {
             out.putNumber(position.boughtValue);
             out.putNumber(position.soldValue);
             out.putNumber(position.fees);
+            position.basis.save(out);
         });
     }
 

@@ -56,7 +56,8 @@ final class OrderApplier {
         order.updatedMicros = event.timestamp();
         settle(order, event);
         position(order).open(order.isBuy(), -event.quantity());
-        position(order).trade(order.isBuy(), event.quantity(), event.value(), event.fee());
+        order.instrument.traded(event.price());
+        position(order).trade(order.isBuy(), event.quantity(), event.value(), event.fee(), order.instrument.prices);
         if (ends) {
             order.status = Status.FILLED;
             model.end(order);

@@ -6,6 +6,7 @@ import dev.bourse.exchange.protocol.AccountOpenedDecoder;
 import dev.bourse.exchange.protocol.ApprovalLimitSetDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.CalendarSetDecoder;
+import dev.bourse.exchange.protocol.DayEndedDecoder;
 import dev.bourse.exchange.protocol.DayOverriddenDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.FeesSetDecoder;
@@ -109,9 +110,7 @@ final class OutputApplier implements OutputListener {
 
     @Override
     public void onTransferChanged(TransferChangedDecoder event) {
-        Balance balance = model.accountOf(event.accountId()).balanceOf(asset(event.assetId()));
-        balance.available = event.available();
-        balance.held = event.held();
+        model.setBalance(model.accountOf(event.accountId()), asset(event.assetId()), event.available(), event.held());
         model.transfers.apply(event);
     }
 
@@ -172,6 +171,13 @@ final class OutputApplier implements OutputListener {
     @Override
     public void onMarketHaltSet(MarketHaltSetDecoder event) {
         model.halted = event.halted() == Flag.YES;
+    }
+
+    @Override
+    public void onDayEnded(DayEndedDecoder event) {
+        if (event.marketId() == MarketPlan.MARKET) {
+            model.instruments.values().forEach(instrument -> instrument.prices.endDay());
+        }
     }
 
     @Override

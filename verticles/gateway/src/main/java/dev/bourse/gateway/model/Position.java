@@ -14,6 +14,17 @@ public final class Position {
     BigInteger boughtValue = BigInteger.ZERO;
     BigInteger soldValue = BigInteger.ZERO;
     BigInteger fees = BigInteger.ZERO;
+    CostBasis basis = CostBasis.EMPTY;
+
+    /** The held quantity: bought and deposited, minus sold and withdrawn. */
+    public long lots() {
+        return basis.lots();
+    }
+
+    /** Value and profit at the last price of the position's instrument. */
+    public Valuation valuation(ListedInstrument instrument) {
+        return basis.valuation(instrument.prices);
+    }
 
     public long bought() {
         return bought;
@@ -51,7 +62,8 @@ public final class Position {
         }
     }
 
-    void trade(boolean buy, long lots, long value, long fee) {
+    void trade(boolean buy, long lots, long value, long fee, MarkPrices prices) {
+        basis = basis.change(buy ? lots : -lots, fee, prices);
         if (buy) {
             bought += lots;
             boughtValue = boughtValue.add(BigInteger.valueOf(value));

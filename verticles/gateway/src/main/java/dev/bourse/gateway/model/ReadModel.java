@@ -11,7 +11,10 @@ import dev.bourse.shared.http.problem.Problem;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -27,13 +30,17 @@ import org.agrona.collections.Long2ObjectHashMap;
  */
 public final class ReadModel implements ExchangeModel {
     /** The version of the format of {@link #save}. Increase it with every change of the format. */
-    public static final int LAYOUT = 3;
+    public static final int LAYOUT = 4;
 
     private final Bounds bounds;
     private final Consumer<AccountEvent> listener;
     final TreeMap<Integer, Asset> assets = new TreeMap<>();
     final TreeMap<Integer, ListedInstrument> instruments = new TreeMap<>();
     private final TreeMap<String, ListedInstrument> bySymbol = new TreeMap<>();
+    /** For each base asset, the instrument with the lowest number. Deposits and withdrawals change its positions. */
+    private final Map<Integer, ListedInstrument> byBase = new HashMap<>();
+
+    private final Set<Integer> quoteAssets = new HashSet<>();
     final Int2ObjectHashMap<Account> accounts = new Int2ObjectHashMap<>();
     final Long2ObjectHashMap<Order> orders = new Long2ObjectHashMap<>();
     final ArrayDeque<Order> ended = new ArrayDeque<>();
@@ -125,6 +132,11 @@ public final class ReadModel implements ExchangeModel {
         return Optional.ofNullable(assets.get(id));
     }
 
+    /** Returns true if an instrument has its prices in the asset with the given number. */
+    public boolean isQuoteAsset(int id) {
+        return quoteAssets.contains(id);
+    }
+
     /** The next free asset number. */
     public int nextAsset() {
         return assets.isEmpty() ? 1 : assets.lastKey() + 1;
@@ -191,6 +203,23 @@ public final class ReadModel implements ExchangeModel {
     void add(ListedInstrument instrument) {
         instruments.put(instrument.id(), instrument);
         bySymbol.put(instrument.symbol(), instrument);
+        quoteAssets.add(instrument.quote().id());
+        if (!byBase.containsKey(instrument.base().id())) {
+            accounts.forEachInt((id, account) -> account.transferred(instrument, 0));
+        }
+        byBase.merge(instrument.base().id(), instrument, (one, other) -> one.id() < other.id() ? one : other);
+    }
+
+    /** Sets a balance that has changed without a trade. */
+    void setBalance(Account account, Asset asset, long available, long held) {
+        Balance balance = account.balanceOf(asset);
+        long before = balance.total();
+        balance.available = available;
+        balance.held = held;
+        ListedInstrument instrument = byBase.get(asset.id());
+        if (instrument != null) {
+            account.transferred(instrument, before);
+        }
     }
 
     Account accountOf(int id) {

@@ -66,6 +66,11 @@ public final class Authentication {
         return sessions.isLive(principal, nowMillis) && signatures.isLive(principal, nowMillis);
     }
 
+    /** A new refresh token in the form for a cookie. */
+    String reusable(String refreshToken) {
+        return sessions.reusable(refreshToken);
+    }
+
     /** The caller with the given value of the header {@code Authorization}. */
     Principal bearer(String authorization, long nowMillis) {
         if (!authorization.startsWith(BEARER)) {

@@ -28,6 +28,7 @@ import io.vertx.ext.web.handler.BodyHandler;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
@@ -97,6 +98,7 @@ public final class RestApi {
                         sockets.accept(context.request(), Objects.requireNonNull(context.<Address>get(ADDRESS))));
         new Uploads(authentication, clock).mount(router, sizes.document());
         router.route().handler(BodyHandler.create(false).setBodyLimit(sizes.body()));
+        router.delete(SessionCookie.PATH).handler(RestApi::deleteCookie);
         router.route().handler(this::authenticate);
         router.route().subRouter(ContractRouter.create(vertx, contract, this::answer));
         router.route().failureHandler(RestApi::fail);
@@ -140,6 +142,12 @@ public final class RestApi {
         }
     }
 
+    /** Signs a browser out, even if its access token has expired. */
+    private static void deleteCookie(RoutingContext context) {
+        SessionCookie.of(context.request()).ifPresent(SessionCookie::delete);
+        context.next();
+    }
+
     private void authenticate(RoutingContext context) {
         Buffer body = context.body().buffer();
         Principal principal = authentication.principal(
@@ -163,7 +171,14 @@ public final class RestApi {
             Fields parameters = new Fields(Requests.parameters(context));
             // A caller that may not make the call gets that error first, even if the body is invalid.
             Fields body = call.admits(principal) ? Fields.of(Requests.body(context)) : Fields.ABSENT;
+            Optional<SessionCookie> cookie = SessionCookie.of(context.request());
+            if (call == Call.REFRESH && cookie.isPresent()) {
+                body = cookie.get().refreshBody();
+            }
             reply = calls.answer(call, new Request(principal, address, parameters, body));
+            if (cookie.isPresent()) {
+                reply = reply.map(answer -> cookie.get().store(answer, authentication));
+            }
         } catch (RuntimeException fault) {
             reply = Future.failedFuture(fault);
         }

@@ -12,7 +12,6 @@ import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
 import dev.bourse.shared.time.Clock;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.util.List;
@@ -86,7 +85,7 @@ public final class DemoCalls {
                                 OPERATOR,
                                 Map.of(),
                                 Map.of("account", account, "asset", "USD", "amount", MONEY, "reference", "1"))))
-                .map(paid -> Reply.created(new JsonObject().put("user", name).mergeIn(identity.begin(name))));
+                .map(paid -> Reply.created(identity.begin(name)));
     }
 
     private Future<Reply> call(

@@ -8,7 +8,6 @@ import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.Balance;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
-import dev.bourse.gateway.model.Position;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Transfer;
 import dev.bourse.gateway.order.CommandOutcome;
@@ -173,19 +172,6 @@ public final class Documents {
                 .put("asset", asset.symbol())
                 .put("available", asset.text(balance.available()))
                 .put("held", asset.text(balance.held()));
-    }
-
-    static JsonObject position(ListedInstrument instrument, Position position) {
-        return new JsonObject()
-                .put("symbol", instrument.symbol())
-                .put("quantity", instrument.lot().text(position.bought() - position.sold()))
-                .put("boughtQuantity", instrument.lot().text(position.bought()))
-                .put("boughtValue", instrument.quote().text(position.boughtValue()))
-                .put("soldQuantity", instrument.lot().text(position.sold()))
-                .put("soldValue", instrument.quote().text(position.soldValue()))
-                .put("openBuyQuantity", instrument.lot().text(position.openBuy()))
-                .put("openSellQuantity", instrument.lot().text(position.openSell()))
-                .put("fees", instrument.quote().text(position.fees()));
     }
 
     static JsonObject instrument(ListedInstrument instrument) {

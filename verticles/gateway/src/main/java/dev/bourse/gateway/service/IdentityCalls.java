@@ -141,10 +141,10 @@ public final class IdentityCalls {
         String token = request.body().text("refreshToken", 256);
         SessionState next = sessions.refresh(token, clock.millis());
         return sessionStore.refresh(next).map(first -> {
-            if (!first) {
+            if (!first && !sessions.isReusable(token)) {
                 throw sessions.reused(next, clock.millis());
             }
-            return Reply.ok(tokens(sessions.tokens(next, clock.millis())));
+            return Reply.ok(tokens(next.user(), sessions.tokens(next, clock.millis())));
         });
     }
 
@@ -220,11 +220,13 @@ public final class IdentityCalls {
 
     /** Starts a session of an authenticated user, and returns its tokens. */
     JsonObject begin(String user) {
-        return tokens(sessions.begin(user, id(random), clock.millis()));
+        return tokens(user, sessions.begin(user, id(random), clock.millis()));
     }
 
-    private static JsonObject tokens(Sessions.Tokens tokens) {
+    private JsonObject tokens(String user, Sessions.Tokens tokens) {
         return new JsonObject()
+                .put("user", user)
+                .put("role", users.user(user).orElseThrow().role().word())
                 .put("accessToken", tokens.accessToken())
                 .put("refreshToken", tokens.refreshToken())
                 .put("tokenType", "Bearer")

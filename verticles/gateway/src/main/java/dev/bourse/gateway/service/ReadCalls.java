@@ -5,7 +5,6 @@ import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.EventRing;
 import dev.bourse.gateway.model.Order;
-import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReference;
 import dev.bourse.shared.http.Reply;
@@ -125,16 +124,7 @@ public final class ReadCalls {
     }
 
     private Reply positions(Request request) {
-        Account account = account(request);
-        ReadModel model = exchange.model();
-        JsonArray positions = new JsonArray();
-        account.positions()
-                .forEach((id, position) -> model.instrument(id)
-                        .ifPresent(instrument -> positions.add(Documents.position(instrument, position))));
-        return Reply.ok(new JsonObject()
-                .put("positions", positions)
-                .put("since", account.since())
-                .put("sequence", model.applied()));
+        return Reply.ok(PositionDocuments.of(account(request), exchange.model()));
     }
 
     private Reply instruments() {

@@ -23,7 +23,8 @@ final class ModelText {
                             + order.placed().quantity()));
             account.positions()
                     .forEach((id, of) -> lines.add("position " + id + " " + of.bought() + " " + of.boughtValue() + " "
-                            + of.sold() + " " + of.soldValue() + " " + of.fees()));
+                            + of.sold() + " " + of.soldValue() + " " + of.fees() + " "
+                            + of.valuation(model.instrument(id).orElseThrow())));
             account.orders(0).stream()
                     .filter(order ->
                             account.orderOfClient(order.clientOrderId()).isPresent())
@@ -58,7 +59,8 @@ final class ModelText {
             model.instruments()
                     .forEach(instrument -> lines.add("open "
                             + account.position(instrument).openBuy() + " "
-                            + account.position(instrument).openSell()));
+                            + account.position(instrument).openSell() + " holds "
+                            + account.position(instrument).lots() + " at " + instrument.lastPrice()));
         }
         return lines;
     }

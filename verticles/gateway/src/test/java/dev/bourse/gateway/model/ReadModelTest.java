@@ -58,7 +58,8 @@ class ReadModelTest {
                 Position position = known.position(model.instrument(7).orElseThrow());
                 assertThat(position.openBuy() + position.openSell()).isEqualTo(open);
                 Balance shares = known.balance(model.asset(ACME).orElseThrow());
-                assertThat(1_000 + position.bought() - position.sold()).isEqualTo(shares.available() + shares.held());
+                assertThat(1_000 + position.bought() - position.sold()).isEqualTo(shares.total());
+                assertThat(position.lots()).isEqualTo(shares.total());
             }
         }
     }

@@ -15,6 +15,21 @@ final class Queries {
         """;
 
     /** Takes the conditions and the limit. */
+    static final String ORDERS = """
+        SELECT o.created AS time, o.id::text AS "orderId", o.account, i.symbol,
+          CASE WHEN o.buy THEN 'buy' ELSE 'sell' END AS side, o.type AS "orderType",
+          (nullif(o.price, 0) * i.tick_size)::text AS price, (o.quantity * i.lot_size)::text AS quantity,
+          (o.filled * i.lot_size)::text AS "filledQuantity",
+          trim_scale(round(o.value * q.unit / (nullif(o.filled, 0) * i.lot_size), 8))::text AS "averagePrice",
+          CASE o.reason WHEN '' THEN 'new' WHEN 'filled' THEN 'filled' ELSE 'cancelled' END AS status,
+          nullif(nullif(o.reason, ''), 'filled') AS "cancelReason"
+        FROM (SELECT * FROM reporting.orders%s ORDER BY created DESC, id DESC LIMIT %d) o
+        JOIN reporting.instruments i ON i.id = o.instrument
+        JOIN reporting.assets q ON q.id = i.quote
+        ORDER BY o.created DESC, o.id DESC\
+        """;
+
+    /** Takes the conditions and the limit. */
     static final String BEST_EXECUTION = """
         SELECT o.created AS time, o.id::text AS "orderId", o.account, i.symbol,
           CASE WHEN o.buy THEN 'buy' ELSE 'sell' END AS side, (o.filled * i.lot_size)::text AS quantity,

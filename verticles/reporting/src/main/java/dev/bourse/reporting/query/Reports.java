@@ -66,6 +66,14 @@ public final class Reports {
                 .map(Table::of);
     }
 
+    /** All orders that match a filter, newest first. */
+    public Future<Table> orders(Filter filter) {
+        Conditions conditions = Conditions.of(filter, "created", "id");
+        return database.preparedQuery(Queries.ORDERS.formatted(conditions.sql(), filter.limit()))
+                .execute(conditions.values())
+                .map(Table::of);
+    }
+
     /** The average prices of orders, compared to the best price when they arrived, newest first. */
     public Future<Table> bestExecution(Filter filter) {
         Conditions conditions =

@@ -75,6 +75,7 @@ public final class RestApi {
         return Contract.read(vertx, GROUP).map(contract -> {
             Operations operations = new Operations(contract)
                     .put("tradeHistory", forAll(this::trades))
+                    .put("orderHistory", forAll(this::orders))
                     .put("taxReport", forAll(this::tax))
                     .put("settlementReport", forAll(this::settlement))
                     .put("bestExecutionReport", forAll(this::bestExecution))
@@ -124,6 +125,11 @@ public final class RestApi {
     private Future<Reply> trades(ApiRequest request, OptionalInt own) {
         return filter(request, own, 0, PAGE)
                 .compose(filter -> reports.trades(filter).compose(table -> page(request, table, filter, "sequence")));
+    }
+
+    private Future<Reply> orders(ApiRequest request, OptionalInt own) {
+        return filter(request, own, 0, PAGE)
+                .compose(filter -> reports.orders(filter).compose(table -> page(request, table, filter, "orderId")));
     }
 
     private Future<Reply> bestExecution(ApiRequest request, OptionalInt own) {

@@ -12,13 +12,14 @@ import java.util.Objects;
 /** {@code ./bourse report}: prints a report of the exchange. */
 public final class ReportCommand {
     private static final List<String> NAMES =
-            List.of("trades", "tax", "settlement", "execution", "compliance", "reconciliation");
+            List.of("trades", "orders", "tax", "settlement", "execution", "compliance", "reconciliation");
 
     private static final List<String> USAGE = List.of(
             "usage: ./bourse report NAME [--format=json] [--KEY=VALUE ...]",
             "",
             "  trades          executions, newest first: --account, --symbol, --startTime, --endTime, --limit,"
                     + " --before",
+            "  orders          orders, newest first: the same options as trades",
             "  tax             realised gains: --account, --symbol, --startTime, --endTime",
             "  settlement      net amounts of a trading day: --date=2026-03-02, --account",
             "  execution       prices compared with the market: the same options as trades",
