@@ -1,14 +1,12 @@
 import { systemClock } from '../../clients/typescript/src/bourse.ts';
 import { BookPanel } from './book/book-panel.ts';
 import { ChartPanel } from './chart/chart-panel.ts';
-import { newClientId } from './client-id.ts';
-import { bridgeAt } from './connection/bridge.ts';
-import { Link, type LinkListener } from './connection/link.ts';
+import { openFeed } from './connection/bridge.ts';
+import type { RowSubscription, Subscription } from './connection/feed.ts';
 import { DetailsPanel } from './details/details-panel.ts';
 import { decimalsOf, parseDecimal } from './format/number.ts';
-import { MarketWindow } from './frame/market.ts';
 import { SignalLog } from './frame/signals.ts';
-import type { Frame, SignalPart, View } from './frame/wire.ts';
+import type { SignalPart } from './frame/wire.ts';
 import { asSignalPart, fetchConfiguration, fetchSignals, type InstrumentState } from './rest.ts';
 import { formatAddress, parseAddress } from './shell/address.ts';
 import { Keyboard } from './shell/keyboard.ts';
@@ -25,20 +23,21 @@ const STATUS_INTERVAL = 250;
 const SIGNALS_AT_START = 100;
 
 /** Connects the parts of the page, and knows which of them are visible. */
-export class Page implements LinkListener {
-  private readonly market = new MarketWindow();
+export class Page {
+  private readonly feed = openFeed();
+  private readonly rows: RowSubscription = this.feed.rows({ symbols: [] }, (_, changed) => {
+    this.watchlist.changed(changed);
+    this.status.time(this.feed.time);
+    this.chooseFirst();
+  });
+  private readonly market = this.rows.market;
+  private bars: Subscription | undefined;
   private readonly log = new SignalLog();
   /** Signals of the selected instrument. In the log of all signals, they would soon be dropped. */
   private readonly chosenLog = new SignalLog();
   private readonly status = new StatusBar();
   private readonly tabs = new Tabs(() => this.updateView());
-  private readonly link = new Link(
-    bridgeAt(new URL('eventbus', document.baseURI).href),
-    systemClock,
-    Math.random,
-    newClientId,
-    this,
-  );
+  private readonly link = this.feed.link;
   private readonly chart = new ChartPanel({
     chartWanted: () => this.chartWanted(),
     signals: () => this.chosenLog.all(),
@@ -59,7 +58,7 @@ export class Page implements LinkListener {
   /** Present if the page can trade. */
   private trade: TradePanel | undefined;
   private isStarted = false;
-  private hadChart = false;
+  private charted = '';
   private sampled = { frames: 0, bytes: 0, at: 0 };
 
   start(): void {
@@ -78,46 +77,13 @@ export class Page implements LinkListener {
     document.addEventListener('visibilitychange', () => this.visibilityChanged());
     this.isStarted = true;
     this.updateView();
-    this.link.start();
+    this.feed.status(() => this.fetchMissedSignals());
+    this.feed.signals((signals, skipped) => {
+      this.log.add(signals, skipped);
+      this.takeChosen(signals);
+    });
     this.openExchange();
     setInterval(() => this.showStatus(), STATUS_INTERVAL);
-  }
-
-  connected(): void {
-    byId('refusal').hidden = true;
-    this.chart.reconnected();
-    this.details.refresh();
-    this.fetchMissedSignals();
-  }
-
-  frame(frame: Frame): void {
-    this.watchlist.changed(this.market.apply(frame));
-    if (frame.chart !== undefined) {
-      this.chart.apply(frame.chart);
-    }
-    if (frame.signals !== undefined || frame.signalsSkipped !== undefined) {
-      this.log.add(frame.signals ?? [], frame.signalsSkipped);
-      this.takeChosen(frame.signals ?? []);
-    }
-    if (frame.skipped > 0) {
-      this.status.slow(frame.skipped, systemClock.now());
-    }
-    this.status.time(frame.time);
-    this.chooseFirst();
-  }
-
-  health(): void {
-    this.showStatus();
-  }
-
-  refused(failure: { readonly code: number; readonly message: string }, view: View): void {
-    console.error(`the server rejected the view (${failure.code}): ${failure.message}`, view);
-    byId('refusal').hidden = false;
-    byId('refusal-text').textContent = failure.message;
-    if (view.chart !== null) {
-      this.chart.refused();
-      this.updateView();
-    }
   }
 
   /** Selects an instrument. A narrow screen then shows the chart. */
@@ -258,22 +224,14 @@ export class Page implements LinkListener {
     if (!this.isStarted) {
       return;
     }
-    const view = this.view();
-    if (view.chart !== null && !this.hadChart) {
-      this.chart.resumed();
+    const wanted = this.chart.wanted();
+    if (wanted !== null && JSON.stringify(wanted) !== this.charted) {
+      this.charted = JSON.stringify(wanted);
+      this.bars?.close();
+      this.bars = this.feed.chart(wanted, (part) => this.chart.apply(part));
     }
-    this.hadChart = view.chart !== null;
     this.book.setVisible(this.shows('book'));
-    this.link.show(view);
-  }
-
-  private view(): View {
-    const rows = this.watchlist.rows();
-    return {
-      rows: this.shows('markets') ? rows : { ...rows, limit: 1 },
-      chart: this.shows('chart', 'details') ? this.chart.wanted() : null,
-      signals: this.shows('signals', 'chart'),
-    };
+    this.rows.change(this.watchlist.rows());
   }
 
   private showStatus(): void {
@@ -322,7 +280,7 @@ export class Page implements LinkListener {
       chosen: this.chart.symbol,
       period: this.chart.period,
       theme: this.theme.current,
-      view: this.view(),
+      view: this.feed.view,
     };
   }
 }

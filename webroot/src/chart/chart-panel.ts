@@ -1,6 +1,6 @@
 import { formatPercent, formatBrief, formatSigned, wayOf } from '../format/number.ts';
 import { BarSeries } from '../frame/bars.ts';
-import type { BarTuple, ChartPart, IndicatorPart, Period, SignalPart, View } from '../frame/wire.ts';
+import type { BarTuple, ChartPart, IndicatorPart, Period, SignalPart, ChartQuery } from '../frame/wire.ts';
 import { fetchBars } from '../rest.ts';
 import { byId, setText } from '../shell/dom.ts';
 import { Segments } from '../shell/segments.ts';
@@ -65,7 +65,7 @@ export class ChartPanel {
       });
   }
 
-  wanted(): View['chart'] {
+  wanted(): ChartQuery | null {
     const { symbol, period } = this;
     const indicators = this.indicatorBar.selected;
     return symbol === undefined || this.isRefused ? null : { symbol, period, ...(indicators !== '' && { indicators }) };

@@ -1,58 +1,101 @@
-import EventBus, { type BridgeFailure } from '@vertx/eventbus-bridge-client.js';
-import type { Failure, OpenSocket } from './socket.ts';
+import { systemClock } from '../../../clients/typescript/src/bourse.ts';
+import { newClientId } from '../client-id.ts';
+import { Feed } from './feed.ts';
+import { Link } from './link.ts';
+import type { Failure, OpenSocket, Socket, SocketEvents } from './socket.ts';
 
-/** Without iframe and JSONP, which need inline scripts. All supported browsers have these three. */
+/** Without iframe and JSONP, which need inline scripts. */
 const TRANSPORTS = ['websocket', 'xhr-streaming', 'xhr-polling'];
 
-const encoder = new TextEncoder();
+/** A message of the event bus bridge. */
+interface Envelope {
+  readonly type?: string;
+  readonly address?: string;
+  readonly body?: unknown;
+  readonly failureCode?: number;
+  readonly message?: string;
+}
+
+/** Connects to the server of the page. */
+export function openFeed(): Feed {
+  const open = bridgeAt(new URL('eventbus', document.baseURI).href);
+  const feed = new Feed((listener) => new Link(open, systemClock, Math.random, newClientId, listener));
+  feed.link.start();
+  return feed;
+}
 
 /**
- * Opens connections to the event bus bridge over SockJS at `url`. `Link` reconnects, so the reconnection of the client
- * library is off.
+ * Opens connections to the event bus bridge. A plain WebSocket costs the server least. Until one has opened, every
+ * second attempt uses SockJS, which passes proxies that block WebSockets.
  */
-export function bridgeAt(url: string): OpenSocket {
+function bridgeAt(url: string): OpenSocket {
+  let attempts = 0;
+  let hasWebSockets = false;
   return (events) => {
-    const bus = new EventBus(url, { transports: TRANSPORTS, vertxbus_ping_interval: 10_000 });
-    const connection = bus.sockJSConn;
-    const take = connection.onmessage;
-    connection.onmessage = (event) => {
-      events.received(encoder.encode(event.data).byteLength);
-      take?.call(connection, event);
-    };
-    bus.onopen = () => events.opened();
-    bus.onclose = () => events.closed();
-    bus.onerror = (error) => console.error('bridge:', error.message ?? error.failureType ?? error);
-    return {
-      register: (address) =>
-        bus.registerHandler(address, (failure, message) => {
-          if (failure === null || failure === undefined) {
-            events.message(message?.body);
-          } else {
-            console.error(`bridge: ${address}:`, failure.message);
-          }
-        }),
-      send: (address, body, answered) => {
-        if (bus.state !== EventBus.OPEN) {
-          return;
-        }
-        if (answered === undefined) {
-          bus.send(address, body);
-        } else {
-          bus.send(address, body, (failure, message) => answered(asFailure(failure), message?.body));
-        }
-      },
-      close: () => {
-        bus.onclose = () => undefined;
-        // Otherwise the client library sends its ping on a closing socket and throws an error.
-        bus.enablePing(false);
-        bus.close();
-      },
-    };
+    if (hasWebSockets || attempts++ % 2 === 0) {
+      const socket = new WebSocket(`${url.replace(/^http/, 'ws')}/websocket`);
+      socket.addEventListener('open', () => (hasWebSockets = true));
+      return bridgeOver(Promise.resolve(socket), events);
+    }
+    const loading = import('sockjs-client');
+    return bridgeOver(
+      loading.then(({ default: SockJS }) => new SockJS(url, null, { transports: TRANSPORTS })),
+      events,
+    );
   };
 }
 
-function asFailure(failure: BridgeFailure | null | undefined): Failure | undefined {
-  return failure === null || failure === undefined
-    ? undefined
-    : { code: failure.failureCode ?? 0, message: failure.message ?? failure.failureType ?? 'no reason given' };
+function bridgeOver(connecting: Promise<WebSocket>, events: SocketEvents): Socket {
+  const waiting = new Map<string | undefined, (failure: Failure | undefined, answer: unknown) => void>();
+  let requests = 0;
+  let socket: WebSocket | undefined;
+
+  const write = (message: object): void => {
+    if (socket?.readyState === WebSocket.OPEN) {
+      socket.send(JSON.stringify(message));
+    }
+  };
+  const receive = (text: string): void => {
+    events.received(text.length);
+    const { type, address, body, failureCode = 0, message = String(body) } = envelopeOf(text);
+    const answered = waiting.get(address);
+    if (answered !== undefined) {
+      waiting.delete(address);
+      answered(type === 'err' ? { code: failureCode, message } : undefined, body);
+    } else if (type === 'err') {
+      console.error('bridge:', message);
+    } else {
+      events.message(body);
+    }
+  };
+  const attached = connecting.then(
+    (created) => {
+      socket = created;
+      socket.onopen = () => events.opened();
+      socket.onmessage = (event: MessageEvent<string>) => receive(event.data);
+      socket.onclose = () => events.closed();
+    },
+    () => events.closed(),
+  );
+
+  return {
+    register: (address) => write({ type: 'register', address }),
+    send: (address, body, answered) => {
+      const replyAddress = answered && `reply.${++requests}`;
+      if (answered !== undefined) {
+        waiting.set(replyAddress, answered);
+      }
+      write({ type: 'send', address, body, replyAddress });
+    },
+    close: () => void attached.then(() => socket?.close()),
+  };
+}
+
+/** An unreadable message has no body, and the link counts it. */
+function envelopeOf(text: string): Envelope {
+  try {
+    return (JSON.parse(text) as Envelope | null) ?? {};
+  } catch {
+    return {};
+  }
 }

@@ -6,6 +6,8 @@ import type { Failure, OpenSocket, Socket } from './socket.ts';
 const VIEW_ADDRESS = 'bourse.view';
 /** Minimum interval between two views, as for the frames of the server. */
 const VIEW_INTERVAL = 100;
+/** The server sends up to 15 frames without acknowledgement. */
+const ACKNOWLEDGE_EVERY = 10;
 const CHECK_INTERVAL = 250;
 
 /** Events of the connection. */
@@ -146,7 +148,9 @@ export class Link {
     this.update({ kind: 'frame', live: frame.live });
     this.listener.frame(frame);
     // The acknowledgement follows the work of the page. If the page is slow, the server therefore sends fewer frames.
-    this.socket?.send(VIEW_ADDRESS, { op: 'acknowledge', client: this.client, sequence: frame.sequence });
+    if (frame.sequence % ACKNOWLEDGE_EVERY === 0) {
+      this.socket?.send(VIEW_ADDRESS, { op: 'acknowledge', client: this.client, sequence: frame.sequence });
+    }
   }
 
   private sendView(): void {

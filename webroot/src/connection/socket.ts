@@ -11,7 +11,6 @@ export interface SocketEvents {
   message(body: unknown): void;
   /** Length of any message in bytes. */
   received(bytes: number): void;
-  /** Called once, but not if the page closed the socket. */
   closed(): void;
 }
 

@@ -1,4 +1,4 @@
-import { MOST_ROWS, type Frame, type InstrumentTuple, type RowTuple } from './wire.ts';
+import { MOST_ROWS, type InstrumentTuple, type RowTuple, type WindowPart } from './wire.ts';
 
 /** Flags for the parts that a frame changed. */
 export const TOTAL_CHANGED = 1;
@@ -61,22 +61,17 @@ export class MarketWindow {
   private spare = new Columns();
   private places = new Map<number, number>();
 
-  /** Applies a frame and returns the flags of the changed parts. It ignores rows outside the window. */
-  apply(frame: Frame): number {
+  /** Applies parts of a frame and returns the flags of the changed parts. It ignores rows outside the window. */
+  apply(window: WindowPart | undefined, rows: readonly RowTuple[] = []): number {
     let changed = 0;
-    if (frame.total !== undefined && frame.total !== this.total) {
-      this.total = frame.total;
-      changed |= TOTAL_CHANGED;
+    if (window !== undefined) {
+      changed = WINDOW_CHANGED | (window.total === this.total ? 0 : TOTAL_CHANGED);
+      this.total = window.total;
+      this.move(window.offset, window.instruments);
     }
-    if (frame.window !== undefined) {
-      this.move(frame.window.offset, frame.window.instruments);
-      changed |= WINDOW_CHANGED;
-    }
-    if (frame.rows !== undefined) {
-      for (const row of frame.rows) {
-        if (this.put(row)) {
-          changed |= ROWS_CHANGED;
-        }
+    for (const row of rows) {
+      if (this.put(row)) {
+        changed |= ROWS_CHANGED;
       }
     }
     return changed;

@@ -9,22 +9,37 @@ export type Period = string;
 export const SORTS = ['symbol', 'last', 'change', 'volume', 'time'] as const;
 export type Sort = (typeof SORTS)[number];
 
-/** Maximum number of rows in a view. */
+/** Maximum number of rows in a window. */
 export const MOST_ROWS = 200;
 /** Maximum length of a search. */
 export const LONGEST_SEARCH = 32;
 
+/** A range of the rows that match a search. */
+export interface RowRange {
+  readonly search: string;
+  readonly sort: Sort;
+  readonly descending: boolean;
+  readonly offset: number;
+  readonly limit: number;
+}
+
+/** A range, or the rows of symbols in their order and without unknown ones. */
+export type RowQuery = RowRange | { readonly symbols: readonly string[] };
+
+export interface ChartQuery {
+  readonly symbol: string;
+  readonly period: Period;
+  readonly indicators?: string;
+}
+
+type WithId<T> = T & { readonly id: number };
+
 /** The visible content of the page, as sent to the server. */
 export interface View {
-  readonly rows: {
-    readonly search: string;
-    readonly sort: Sort;
-    readonly descending: boolean;
-    readonly offset: number;
-    readonly limit: number;
-  };
-  readonly chart: { readonly symbol: string; readonly period: Period; readonly indicators?: string } | null;
+  readonly windows: readonly WithId<RowQuery>[];
+  readonly charts: readonly WithId<ChartQuery>[];
   readonly signals: boolean;
+  readonly summary: boolean;
 }
 
 export type InstrumentTuple = readonly [id: number, symbol: string, priceDecimals: number, sizeDecimals: number];
@@ -93,16 +108,33 @@ export interface SignalPart {
   readonly priceDecimals?: number;
 }
 
+export interface WindowPart {
+  readonly total: number;
+  readonly offset: number;
+  readonly instruments: readonly InstrumentTuple[];
+}
+
+/** The whole market. Changes are in basis points since the open, and the level is in 1/100. */
+export interface Summary {
+  readonly tradesPerSecond: number;
+  readonly instruments: number;
+  readonly advancing: number;
+  readonly declining: number;
+  readonly index?: { readonly level: number; readonly change: number };
+  readonly best?: { readonly symbol: string; readonly change: number };
+  readonly worst?: { readonly symbol: string; readonly change: number };
+}
+
 export interface Frame {
   readonly type: 'frame';
   readonly sequence: number;
   readonly time: number;
   readonly skipped: number;
   readonly live: boolean;
-  readonly total?: number;
-  readonly window?: { readonly offset: number; readonly instruments: readonly InstrumentTuple[] };
+  readonly windows?: readonly WithId<WindowPart>[];
   readonly rows?: readonly RowTuple[];
-  readonly chart?: ChartPart;
+  readonly charts?: readonly WithId<Partial<ChartPart>>[];
+  readonly summary?: Summary;
   readonly signals?: readonly SignalPart[];
   readonly signalsSkipped?: number;
 }

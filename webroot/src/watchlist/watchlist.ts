@@ -1,5 +1,5 @@
 import { ROWS_CHANGED, TOTAL_CHANGED, WINDOW_CHANGED, type MarketWindow } from '../frame/market.ts';
-import type { Sort, View } from '../frame/wire.ts';
+import type { Sort, RowRange } from '../frame/wire.ts';
 import { byId, setText } from '../shell/dom.ts';
 import { covers, moveCursor, windowFor, type Span } from './geometry.ts';
 import { MarketRow } from './row.ts';
@@ -60,7 +60,7 @@ export class Watchlist {
   }
 
   /** Returns the rows for the view. */
-  rows(): View['rows'] {
+  rows(): RowRange {
     return {
       search: this.text,
       sort: this.sort,

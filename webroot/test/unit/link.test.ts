@@ -6,14 +6,11 @@ import { Link } from '../../src/connection/link.ts';
 import type { Failure, Socket, SocketEvents } from '../../src/connection/socket.ts';
 import type { Frame, View } from '../../src/frame/wire.ts';
 
-const VIEW: View = {
-  rows: { search: '', sort: 'symbol', descending: false, offset: 0, limit: 40 },
-  chart: null,
-  signals: true,
-};
+const VIEW = viewAt(0);
 
 function viewAt(offset: number): View {
-  return { ...VIEW, rows: { ...VIEW.rows, offset } };
+  const window = { id: 1, search: '', sort: 'symbol', descending: false, offset, limit: 40 } as const;
+  return { windows: [window], charts: [], signals: true, summary: false };
 }
 
 function frame(sequence: number, skipped = 0, live = true): Frame {
@@ -68,13 +65,13 @@ class Scene {
     return {
       register: (address) => this.log.push(`register ${address}`),
       send: (_address, body, answered) => {
-        const { op, client, sequence, rows } = body as {
+        const { op, client, sequence, windows } = body as {
           op: string;
           client: string;
           sequence?: number;
-          rows?: View['rows'];
+          windows?: { offset: number }[];
         };
-        this.log.push(op === 'view' ? `view ${client} ${rows?.offset}` : `${op} ${client} ${sequence}`);
+        this.log.push(op === 'view' ? `view ${client} ${windows?.[0]?.offset}` : `${op} ${client} ${sequence}`);
         answered?.(this.answer, this.answer === undefined ? { ok: true } : undefined);
       },
       close: () => this.log.push('close'),
@@ -83,7 +80,7 @@ class Scene {
 }
 
 describe('the link', () => {
-  it('registers its address, sends its view, and acknowledges each frame after the page has applied it', () => {
+  it('registers its address and sends its view', () => {
     const scene = new Scene();
     scene.link.show(VIEW);
     scene.link.start();
@@ -98,10 +95,17 @@ describe('the link', () => {
       'view client-1 0',
       'live',
       'frame 1',
-      'acknowledge client-1 1',
       'frame 2',
-      'acknowledge client-1 2',
     ]);
+  });
+
+  it('acknowledges every tenth frame, after the page has applied it', () => {
+    const scene = new Scene();
+    scene.connect();
+    for (let sequence = 2; sequence <= 11; sequence++) {
+      scene.socket.message(frame(sequence));
+    }
+    assert.deepEqual(scene.taken().slice(7), ['frame 9', 'frame 10', 'acknowledge client-1 10', 'frame 11']);
   });
 
   it('sends at most ten views a second, always the newest one, and none twice', () => {
@@ -141,7 +145,6 @@ describe('the link', () => {
       'view client-2 0',
       'recovered',
       'frame 1',
-      'acknowledge client-2 1',
     ]);
   });
 
@@ -222,7 +225,7 @@ describe('the link', () => {
     scene.connect();
     scene.socket.message({ type: 'frame', sequence: 'two' });
     scene.socket.message(frame(2));
-    assert.deepEqual(scene.taken(), ['frame 2', 'acknowledge client-1 2']);
+    assert.deepEqual(scene.taken(), ['frame 2']);
     assert.equal(scene.link.counters.malformed, 1);
   });
 

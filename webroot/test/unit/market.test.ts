@@ -32,9 +32,7 @@ describe('frames applied to the window', () => {
   it('set total, window and rows, and return what has changed', () => {
     const market = new MarketWindow();
 
-    const bits = market.apply(
-      frame({ total: 5_000, window: { offset: 120, instruments: THREE }, rows: [row(11, 400), row(13, 850)] }),
-    );
+    const bits = market.apply({ total: 5_000, offset: 120, instruments: THREE }, [row(11, 400), row(13, 850)]);
 
     assert.equal(bits, TOTAL_CHANGED | WINDOW_CHANGED | ROWS_CHANGED);
     assert.deepEqual(shown(market), [
@@ -49,20 +47,19 @@ describe('frames applied to the window', () => {
     );
   });
 
-  it('change nothing if they are heartbeats or repeat the total', () => {
+  it('change nothing if they are heartbeats', () => {
     const market = new MarketWindow();
-    market.apply(frame({ total: 3, window: { offset: 0, instruments: THREE } }));
+    market.apply({ total: 3, offset: 0, instruments: THREE });
 
-    assert.equal(market.apply(frame({})), 0);
-    assert.equal(market.apply(frame({ total: 3 })), 0);
+    assert.equal(market.apply(undefined), 0);
   });
 
   it('set the direction of the last price change, which a change of volume does not affect', () => {
     const market = new MarketWindow();
-    market.apply(frame({ window: { offset: 0, instruments: THREE }, rows: [row(11, 400)] }));
+    market.apply({ total: 3, offset: 0, instruments: THREE }, [row(11, 400)]);
 
     const directions = [row(11, 401), row(11, 401, 150), row(11, 399)].map((next) => {
-      market.apply(frame({ rows: [next] }));
+      market.apply(undefined, [next]);
       return market.columns.direction[0];
     });
 
@@ -71,16 +68,14 @@ describe('frames applied to the window', () => {
 
   it('move the window and keep the values of instruments that stay in it', () => {
     const market = new MarketWindow();
-    market.apply(
-      frame({ window: { offset: 0, instruments: THREE }, rows: [row(11, 400), row(12, 410), row(13, 420)] }),
-    );
+    market.apply({ total: 3, offset: 0, instruments: THREE }, [row(11, 400), row(12, 410), row(13, 420)]);
 
     const moved: readonly InstrumentTuple[] = [
       [13, 'CCC', 2, 3],
       [14, 'DDD', 2, 0],
       [12, 'BBB', 4, 0],
     ];
-    market.apply(frame({ window: { offset: 2, instruments: moved }, rows: [row(14, 430)] }));
+    market.apply({ total: 3, offset: 2, instruments: moved }, [row(14, 430)]);
 
     assert.deepEqual(shown(market), [
       ['CCC', 420, 0, null, 1],
@@ -92,26 +87,26 @@ describe('frames applied to the window', () => {
 
   it('remove the values of instruments that leave the window', () => {
     const market = new MarketWindow();
-    market.apply(frame({ window: { offset: 0, instruments: THREE }, rows: [row(11, 400)] }));
-    market.apply(frame({ window: { offset: 1, instruments: THREE.slice(1) } }));
+    market.apply({ total: 3, offset: 0, instruments: THREE }, [row(11, 400)]);
+    market.apply({ total: 3, offset: 1, instruments: THREE.slice(1) });
 
-    market.apply(frame({ window: { offset: 0, instruments: THREE } }));
+    market.apply({ total: 3, offset: 0, instruments: THREE });
 
     assert.deepEqual([market.columns.symbol[0], market.columns.version[0]], ['AAA', 0]);
   });
 
   it('do not add rows outside the window', () => {
     const market = new MarketWindow();
-    market.apply(frame({ window: { offset: 0, instruments: THREE } }));
+    market.apply({ total: 3, offset: 0, instruments: THREE });
 
-    assert.equal(market.apply(frame({ rows: [row(99, 400)] })), 0);
+    assert.equal(market.apply(undefined, [row(99, 400)]), 0);
   });
 
   it('have at most as many rows as a view', () => {
     const market = new MarketWindow();
     const many = Array.from({ length: MOST_ROWS + 50 }, (_, id): InstrumentTuple => [id, `S${id}`, 2, 0]);
 
-    market.apply(frame({ window: { offset: 0, instruments: many } }));
+    market.apply({ total: 3, offset: 0, instruments: many });
 
     assert.equal(market.count, MOST_ROWS);
   });

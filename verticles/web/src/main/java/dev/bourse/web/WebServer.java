@@ -2,6 +2,7 @@ package dev.bourse.web;
 
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.http.HttpListener;
+import dev.bourse.shared.http.Requests;
 import dev.bourse.shared.indicator.Indicator;
 import dev.bourse.shared.instrument.Universe;
 import dev.bourse.web.bridge.Bridge;
@@ -44,13 +45,11 @@ import org.jspecify.annotations.Nullable;
  * view and REST use its one context.
  */
 public final class WebServer extends VerticleBase {
-    private static final int MAX_MESSAGE_BYTES = 8 * 1024;
+    private static final int MAX_MESSAGE_BYTES = 32 * 1024;
     private static final int MAX_FRAME_BYTES = 128 * 1024;
     private static final long HEARTBEAT_MILLIS = 1_000;
     private static final long STALE_MILLIS = 5_000;
-
-    /** Number of checks for due frames in each frame interval. A frame is late by a fifth of the interval at most. */
-    private static final int CHECKS_PER_FRAME = 5;
+    private static final long CHART_CHECK_MILLIS = 50;
 
     private final Node node;
     private final WebOptions options;
@@ -122,8 +121,10 @@ public final class WebServer extends VerticleBase {
         RestApi rest = new RestApi(market, signals, sortedRowsCache, owners, history, news);
         Bridge bridge = new Bridge(clients, options.sockets(), node.clock(), node.telemetry());
         vertx.setPeriodic(
-                Math.max(1, options.intervals().frame().toMillis() / CHECKS_PER_FRAME),
-                timer -> update(owners, history, bridge));
+                Math.max(1, options.intervals().frame().toMillis() / BrowserClients.TURNS), timer -> update());
+        vertx.setPeriodic(
+                CHART_CHECK_MILLIS,
+                timer -> charts.due(node.clock().millis()).forEach(request -> refresh(request, owners, history)));
         news.onItem(item -> stream.sendNews(item.symbols(), item.toJson()));
         return news.start(context)
                 .compose(
@@ -155,6 +156,10 @@ public final class WebServer extends VerticleBase {
         Router router = Router.router(vertx);
         router.route().handler(new SecurityHandler(options.allowedHosts()));
         router.get("/config.json").handler(this::sendConfiguration);
+        router.get("/eventbus/websocket").handler(context -> {
+            Requests.checkHandshake(context.request(), true);
+            context.request().toWebSocket().onSuccess(bridge::accept);
+        });
         router.post("/eventbus/*").handler(BodyHandler.create(false).setBodyLimit(MAX_MESSAGE_BYTES));
         SockJSHandlerOptions sockJs = new SockJSHandlerOptions()
                 .addDisabledTransport(Transport.EVENT_SOURCE.toString())
@@ -199,16 +204,14 @@ public final class WebServer extends VerticleBase {
         return new HttpListener(vertx, "web", http).start(router).onSuccess(server -> port = server.actualPort());
     }
 
-    private void update(OwnerQueries owners, HistoryQueries history, Bridge bridge) {
+    private void update() {
         Universe universe = changed.getAndSet(null);
         if (universe != null) {
             setInstruments(universe);
         }
         updates.drainTo(market, signals);
-        long now = node.clock().millis();
-        clients.tick(now, bridge);
+        clients.tick(node.clock().millis());
         stream.sendSignals();
-        charts.due(now).forEach(request -> refresh(request, owners, history));
     }
 
     private void refresh(Charts.BarRequest request, OwnerQueries owners, HistoryQueries history) {

@@ -43,12 +43,8 @@ class BridgeIT {
     @Test
     void aBrowserReceivesItsRowsAndThenTheirChanges() throws Exception {
         Browser browser = Browser.raw(browsers, web.port()).showing(10, 2);
-        assertThat(browser.reply("view").getJsonObject("body"))
-                .isEqualTo(new JsonObject().put("ok", true).put("total", 5_000));
-        JsonArray window = browser.frame(frame -> frame.containsKey("window")
-                        && frame.getJsonObject("window").getInteger("offset") == 10)
-                .getJsonObject("window")
-                .getJsonArray("instruments");
+        assertThat(browser.reply("view").getJsonObject("body")).isEqualTo(new JsonObject().put("ok", true));
+        JsonArray window = nextWindow(browser).getJsonArray("instruments");
         assertThat(window.encode()).isEqualTo("[[10,\"S00010\",2,0],[11,\"S00011\",2,0]]");
         cluster.publish(11, 7, 12_345);
         JsonObject frame = browser.frame(body -> body.encode().contains("12345"));
@@ -112,18 +108,15 @@ class BridgeIT {
 
     @Test
     void aChartIsRequestedOnceForAllBrowsers() throws Exception {
-        JsonObject rows =
-                new JsonObject().put("sort", "symbol").put("offset", 0).put("limit", 0);
-        JsonObject view = new JsonObject()
-                .put("rows", rows)
-                .put("chart", new JsonObject().put("symbol", "S00001").put("period", "5m"))
-                .put("signals", false);
+        JsonObject view =
+                JsonObject.of("charts", JsonArray.of(JsonObject.of("id", 1, "symbol", "S00001", "period", "5m")));
         for (int i = 0; i < 5; i++) {
             Browser browser = Browser.raw(browsers, web.port());
             browser.register();
             browser.request("view", view, null);
-            assertThat(browser.frame(frame -> frame.containsKey("chart"))
-                            .getJsonObject("chart")
+            assertThat(browser.frame(frame -> frame.containsKey("charts"))
+                            .getJsonArray("charts")
+                            .getJsonObject(0)
                             .getJsonArray("bars"))
                     .hasSize(300);
         }
@@ -170,24 +163,32 @@ class BridgeIT {
     void anInvalidViewIsRejectedWithTheFieldAndItsAllowedValues() throws Exception {
         Browser browser = Browser.raw(browsers, web.port());
         browser.register();
-        JsonObject rows =
-                new JsonObject().put("sort", "symbol").put("offset", 0).put("limit", 201);
-        browser.request("view", new JsonObject().put("rows", rows), "a");
+        JsonObject rows = JsonObject.of("id", 1, "sort", "symbol", "offset", 0, "limit", 201);
+        browser.request("view", new JsonObject().put("windows", JsonArray.of(rows)), "a");
         assertThat(browser.reply("a").getString("message"))
-                .isEqualTo("rows.limit: '201' is not allowed; allowed is a whole number from 0 to 200");
+                .isEqualTo("limit: '201' is not allowed; allowed is a whole number from 0 to 200");
         browser.request(
-                "view", new JsonObject().put("rows", rows.put("limit", 1).put("sort", "luck")), "b");
+                "view",
+                new JsonObject()
+                        .put("windows", JsonArray.of(rows.put("limit", 1).put("sort", "luck"))),
+                "b");
         assertThat(browser.reply("b").getString("message"))
-                .isEqualTo("rows.sort: 'luck' is not allowed; allowed is one of symbol, last, change, volume, time");
+                .isEqualTo("sort: 'luck' is not allowed; allowed is one of symbol, last, change, volume, time");
         browser.request("jump", new JsonObject(), "c");
         JsonObject refusal = browser.reply("c");
         assertThat(refusal.getString("message"))
                 .isEqualTo("op: 'jump' is not allowed; allowed is one of view, acknowledge");
         assertThat(refusal.getInteger("failureCode")).isEqualTo(400);
+        JsonObject chart = JsonObject.of("id", 1, "symbol", "S00001", "period", "often");
+        browser.request("view", JsonObject.of("charts", JsonArray.of(chart, chart)), "d");
+        assertThat(browser.reply("d").getString("message")).startsWith("charts.id: '1' is not allowed twice");
+        browser.request("view", JsonObject.of("charts", JsonArray.of(chart)), null);
+        assertThat(browser.frame(frame -> true).getJsonArray("charts").encode())
+                .startsWith("[{\"id\":1,\"error\":\"period: ");
     }
 
     @Test
-    void aBrowserThatNeitherReadsNorAcknowledgesGetsTwoFramesAndDoesNotDelayOthers() throws Exception {
+    void aBrowserThatNeitherReadsNorAcknowledgesGetsFifteenFramesAndDoesNotDelayOthers() throws Exception {
         Browser unresponsive = Browser.raw(browsers, web.port());
         unresponsive.neverAcknowledge();
         unresponsive.showing(0, 50);
@@ -195,7 +196,7 @@ class BridgeIT {
         unresponsive.frame(frame -> frame.containsKey("rows"));
         unresponsive.stopReading();
         good.frame(frame -> frame.containsKey("rows"));
-        for (int round = 2; round <= 15; round++) {
+        for (int round = 2; round <= 20; round++) {
             for (int id = 0; id < 50; id++) {
                 cluster.publish(id, round, 20_000 + round);
             }
@@ -206,13 +207,12 @@ class BridgeIT {
         }
         assertThat(cluster.count("web.frames.held")).isPositive();
         unresponsive.resumeReading();
-        JsonObject second = unresponsive.frame(frame -> frame.getLong("sequence") == 2);
-        assertThat(second).isNotNull();
-        unresponsive.request("acknowledge", new JsonObject().put("sequence", 2), null);
-        JsonObject third = unresponsive.frame(frame -> true);
-        assertThat(third.getLong("sequence")).isEqualTo(3);
-        assertThat(third.getLong("skipped")).isPositive();
-        assertThat(third.encode()).as("the newest values at once").contains(",20015,");
+        unresponsive.frame(frame -> frame.getLong("sequence") == 15);
+        unresponsive.request("acknowledge", new JsonObject().put("sequence", 15), null);
+        JsonObject next = unresponsive.frame(frame -> true);
+        assertThat(next.getLong("sequence")).isEqualTo(16);
+        assertThat(next.getLong("skipped")).isPositive();
+        assertThat(next.encode()).as("the newest values at once").contains(",20020,");
     }
 
     @Test
@@ -223,7 +223,7 @@ class BridgeIT {
         }
         noisy.closed();
         Browser large = Browser.raw(browsers, web.port());
-        large.send("x".repeat(10_000));
+        large.send("x".repeat(40_000));
         large.closed();
     }
 
@@ -251,9 +251,14 @@ class BridgeIT {
         Browser browser = Browser.raw(browsers, web.port()).showing(0, 2);
         browser.frame(frame -> frame.containsKey("rows"));
         cluster.remove("S00000");
-        JsonObject frame = browser.frame(body -> body.containsKey("window"));
-        assertThat(frame.getInteger("total")).isEqualTo(4_999);
-        assertThat(frame.getJsonObject("window").getJsonArray("instruments").encode())
-                .isEqualTo("[[1,\"S00001\",2,0],[2,\"S00002\",2,0]]");
+        JsonObject window = nextWindow(browser);
+        assertThat(window.getInteger("total")).isEqualTo(4_999);
+        assertThat(window.getJsonArray("instruments").encode()).isEqualTo("[[1,\"S00001\",2,0],[2,\"S00002\",2,0]]");
+    }
+
+    private static JsonObject nextWindow(Browser browser) throws InterruptedException {
+        return browser.frame(frame -> frame.containsKey("windows"))
+                .getJsonArray("windows")
+                .getJsonObject(0);
     }
 }

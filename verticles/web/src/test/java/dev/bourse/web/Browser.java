@@ -114,12 +114,12 @@ final class Browser {
 
     void view(int offset, int limit) {
         JsonObject rows = new JsonObject()
-                .put("search", "")
+                .put("id", 1)
                 .put("sort", "symbol")
                 .put("descending", false)
                 .put("offset", offset)
                 .put("limit", limit);
-        request("view", new JsonObject().put("rows", rows).putNull("chart").put("signals", true), "view");
+        request("view", new JsonObject().put("windows", JsonArray.of(rows)).put("signals", true), "view");
     }
 
     void request(String op, JsonObject body, @Nullable String replyAddress) {

@@ -1,16 +1,16 @@
 package dev.bourse.web.bridge;
 
-import dev.bourse.shared.http.limit.TokenBucket;
 import dev.bourse.shared.telemetry.Telemetry;
 import dev.bourse.shared.time.Clock;
 import dev.bourse.web.view.BrowserClient;
 import dev.bourse.web.view.BrowserClients;
-import dev.bourse.web.view.FrameSink;
+import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.handler.sockjs.SockJSSocket;
-import java.util.HashMap;
-import java.util.IdentityHashMap;
-import java.util.Map;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,11 +21,12 @@ import org.slf4j.LoggerFactory;
  * {@code docs/protocol/browser.md}. Vert.x's own bridge is not used: it puts every browser's address on the event bus,
  * does not limit incoming messages, and writes without back-pressure. Used on the clients' context.
  */
-public final class Bridge implements FrameSink {
+public final class Bridge {
     private static final Logger LOG = LoggerFactory.getLogger(Bridge.class);
 
     private static final int BAD_REQUEST = 400;
     private static final int FORBIDDEN = 403;
+    private static final String DENIED = "access_denied";
     private static final String VIEW = "bourse.view";
     private static final String FRAMES = "frames.";
     private static final Pattern FRAME_ADDRESS =
@@ -35,9 +36,8 @@ public final class Bridge implements FrameSink {
     private final Limits limits;
     private final Clock clock;
     private final WebMetrics metrics;
-    private final IdentityHashMap<BrowserClient, BridgeSocket> sockets = new IdentityHashMap<>();
-    private final Map<String, BridgeSocket> socketsById = new HashMap<>();
-    private volatile int open;
+    private final Set<String> addresses = new HashSet<>();
+    private final AtomicInteger open = new AtomicInteger();
 
     /**
      * The limits for browsers.
@@ -52,177 +52,118 @@ public final class Bridge implements FrameSink {
         this.limits = limits;
         this.clock = clock;
         this.metrics = new WebMetrics(telemetry);
-        telemetry.gauge("web.sockets", "open sockets of browsers", () -> open);
+        telemetry.gauge("web.sockets", "open sockets of browsers", open::get);
     }
 
-    /** Accepts the socket of a browser. */
+    /** Accepts a session of SockJS. */
     public void accept(SockJSSocket socket) {
-        if (open >= limits.sockets()) {
+        connect(new SockJsTransport(socket)).ifPresent(browser -> {
+            socket.handler(data -> browser.receive(data.toString()));
+            socket.exceptionHandler(browser::failed);
+            socket.closeHandler(gone -> browser.closed());
+        });
+    }
+
+    /** Accepts a plain WebSocket. */
+    public void accept(ServerWebSocket socket) {
+        connect(new WebSocketTransport(socket)).ifPresent(browser -> {
+            socket.textMessageHandler(browser::receive);
+            socket.binaryMessageHandler(data -> browser.receive(data.toString()));
+            socket.exceptionHandler(browser::failed);
+            socket.closeHandler(gone -> browser.closed());
+        });
+    }
+
+    private Optional<BrowserConnection> connect(Transport transport) {
+        if (open.get() >= limits.sockets()) {
             metrics.overLimit.increment();
-            socket.close();
-            return;
+            transport.close();
+            return Optional.empty();
         }
-        setOpen(1);
-        // The client has no id until it registers. The timeout for its first view applies already.
-        BridgeSocket browser = new BridgeSocket(
-                socket, new TokenBucket(limits.messages(), 2.0 * limits.messages(), clock.nanos()), metrics.neverRead);
-        browser.bind("", connect(browser));
-        socket.handler(data -> receive(browser, data.toString()));
-        socket.exceptionHandler(broken -> {
-            // For example, a message above the size limit.
-            LOG.debug("socket of a browser failed: {}", broken.toString());
-            browser.close();
-        });
-        socket.closeHandler(gone -> {
-            setOpen(-1);
-            release(browser);
-        });
+        open.incrementAndGet();
+        return Optional.of(new BrowserConnection(new BridgeSocket(transport, limits.messages(), metrics, clock)));
     }
 
-    @Override
-    public boolean hasRoom(BrowserClient client) {
-        BridgeSocket socket = sockets.get(client);
-        return socket != null && socket.hasRoom();
-    }
+    /** Handles the messages of one browser. The timeout for its first view runs before it has registered. */
+    private final class BrowserConnection {
+        private final BridgeSocket socket;
+        private final BrowserClient client;
 
-    @Override
-    public void frame(BrowserClient client, CharSequence json, long ingestedNanos) {
-        BridgeSocket socket = sockets.get(client);
-        if (socket == null) {
-            return;
+        BrowserConnection(BridgeSocket socket) {
+            this.socket = socket;
+            this.client = clients.connect(socket, clock.millis());
         }
-        String text = "{\"type\":\"rec\",\"address\":\"" + FRAMES + socket.clientId() + "\",\"body\":" + json + "}";
-        metrics.frames.increment();
-        metrics.frameBytes.add(text.length());
-        socket.write(text).onSuccess(gone -> {
-            if (ingestedNanos > 0) {
-                metrics.written.record(clock.nanos() - ingestedNanos);
+
+        void receive(String text) {
+            if (!socket.admitsMessage()) {
+                return;
             }
-        });
-    }
-
-    @Override
-    public void delayed(BrowserClient client) {
-        metrics.delayed.increment();
-    }
-
-    @Override
-    public void close(BrowserClient client, Reason reason) {
-        (reason == Reason.NEVER_VIEWED ? metrics.neverViewed : metrics.neverAcknowledged).increment();
-        BridgeSocket socket = sockets.get(client);
-        if (socket != null) {
-            release(socket);
-            socket.close();
-        }
-    }
-
-    private void receive(BridgeSocket socket, String text) {
-        if (!socket.admitsMessage(clock.nanos())) {
-            metrics.overLimit.increment();
-            socket.close();
-            return;
-        }
-        switch (BridgeMessage.parse(text)) {
-            case BridgeMessage.Ping ping -> {}
-            case BridgeMessage.Register register -> register(socket, register.address());
-            case BridgeMessage.Unregister unregister -> unregister(socket, unregister.address());
-            case BridgeMessage.Send send -> send(socket, send);
-            case BridgeMessage.Publish publish -> deny(socket, null, "access_denied");
-            case BridgeMessage.Unreadable unreadable -> deny(socket, null, unreadable.error());
-        }
-    }
-
-    private void register(BridgeSocket socket, String address) {
-        String id = FRAME_ADDRESS.matcher(address).matches() ? address.substring(FRAMES.length()) : "";
-        BrowserClient client = socket.client();
-        if (id.isEmpty() || client == null || !"".equals(socket.clientId()) || socketsById.containsKey(id)) {
-            deny(socket, null, "access_denied");
-            return;
-        }
-        socket.bind(id, client);
-        socketsById.put(id, socket);
-    }
-
-    private void unregister(BridgeSocket socket, String address) {
-        if (!address.equals(FRAMES + socket.clientId())) {
-            deny(socket, null, "access_denied");
-            return;
-        }
-        release(socket);
-        socket.close();
-    }
-
-    private void send(BridgeSocket socket, BridgeMessage.Send send) {
-        JsonObject body = send.body();
-        BrowserClient client = socket.client();
-        if (!send.address().equals(VIEW)
-                || body == null
-                || client == null
-                || "".equals(socket.clientId())
-                || !(body.getValue("client") instanceof String id)
-                || !id.equals(socket.clientId())) {
-            deny(socket, send.replyAddress(), "access_denied");
-            return;
-        }
-        try {
-            JsonObject answer = new JsonObject().put("ok", true);
-            switch (String.valueOf(body.getValue("op"))) {
-                case "view" -> answer.put("total", clients.view(client, ViewRequest.view(body), clock.millis()));
-                case "acknowledge" -> clients.acknowledge(client, ViewRequest.sequence(body), clock.millis());
-                default ->
-                    throw new IllegalArgumentException("op: '" + shorten(body.getValue("op"))
-                            + "' is not allowed; allowed is one of view, acknowledge");
+            switch (BridgeMessage.parse(text)) {
+                case BridgeMessage.Ping ping -> {}
+                case BridgeMessage.Register register -> register(register.address());
+                case BridgeMessage.Unregister unregister -> unregister(unregister.address());
+                case BridgeMessage.Send send -> send(send);
+                case BridgeMessage.Publish publish -> deny(null, DENIED);
+                case BridgeMessage.Unreadable unreadable -> deny(null, unreadable.error());
             }
-            reply(socket, send.replyAddress(), answer);
-        } catch (IllegalArgumentException fault) {
-            reject(socket, send.replyAddress(), fault);
         }
-    }
 
-    private void reject(BridgeSocket socket, @Nullable String replyAddress, RuntimeException fault) {
-        metrics.refused.increment();
-        answer(socket, BridgeSocket.failed(replyAddress, BAD_REQUEST, String.valueOf(fault.getMessage())));
-    }
-
-    private void reply(BridgeSocket socket, @Nullable String replyAddress, JsonObject answer) {
-        if (replyAddress != null) {
-            answer(socket, BridgeSocket.received(replyAddress, answer));
+        /** For example, a message was above the size limit. */
+        void failed(Throwable failure) {
+            LOG.debug("socket of a browser failed: {}", failure.toString());
+            socket.close();
         }
-    }
 
-    private static String shorten(@Nullable Object value) {
-        String shown = String.valueOf(value);
-        return shown.length() <= 40 ? shown : shown.substring(0, 40) + "...";
-    }
-
-    private void deny(BridgeSocket socket, @Nullable String replyAddress, String error) {
-        metrics.denied.increment();
-        answer(socket, BridgeSocket.failed(replyAddress, FORBIDDEN, error));
-    }
-
-    private void answer(BridgeSocket socket, String text) {
-        metrics.answerBytes.add(text.length());
-        socket.write(text);
-    }
-
-    private BrowserClient connect(BridgeSocket socket) {
-        BrowserClient client = clients.connect(clock.millis());
-        sockets.put(client, socket);
-        return client;
-    }
-
-    private void release(BridgeSocket socket) {
-        BrowserClient client = socket.unbind();
-        if (client != null) {
-            sockets.remove(client);
+        void closed() {
+            socket.closedByPeer();
+            open.decrementAndGet();
             clients.disconnect(client);
-            socketsById.remove(String.valueOf(socket.clientId()), socket);
+            addresses.remove(socket.address());
         }
-    }
 
-    /** Only the clients' context writes this field, any thread may read it. */
-    @SuppressWarnings("NonAtomicVolatileUpdate")
-    private void setOpen(int change) {
-        open += change;
+        private void register(String address) {
+            if (socket.address().isEmpty() && FRAME_ADDRESS.matcher(address).matches() && addresses.add(address)) {
+                socket.register(address);
+            } else {
+                deny(null, DENIED);
+            }
+        }
+
+        private void unregister(String address) {
+            if (address.equals(socket.address())) {
+                socket.close();
+            } else {
+                deny(null, DENIED);
+            }
+        }
+
+        private void send(BridgeMessage.Send send) {
+            JsonObject body = send.body();
+            String replyAddress = send.replyAddress();
+            if (!send.address().equals(VIEW)
+                    || body == null
+                    || !socket.address().equals(FRAMES + body.getValue("client"))) {
+                deny(replyAddress, DENIED);
+                return;
+            }
+            try {
+                switch (String.valueOf(body.getValue("op"))) {
+                    case "view" -> clients.view(client, ViewRequest.view(body), clock.millis());
+                    case "acknowledge" -> clients.acknowledge(client, ViewRequest.sequence(body), clock.millis());
+                    default -> throw ViewRequest.invalid("op", body.getValue("op"), "one of view, acknowledge");
+                }
+                if (replyAddress != null) {
+                    socket.answer(BridgeSocket.received(replyAddress, JsonObject.of("ok", true)));
+                }
+            } catch (IllegalArgumentException fault) {
+                metrics.refused.increment();
+                socket.answer(BridgeSocket.failed(replyAddress, BAD_REQUEST, String.valueOf(fault.getMessage())));
+            }
+        }
+
+        private void deny(@Nullable String replyAddress, String error) {
+            metrics.denied.increment();
+            socket.answer(BridgeSocket.failed(replyAddress, FORBIDDEN, error));
+        }
     }
 }

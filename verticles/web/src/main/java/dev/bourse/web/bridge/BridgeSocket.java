@@ -1,93 +1,101 @@
 package dev.bourse.web.bridge;
 
 import dev.bourse.shared.http.limit.TokenBucket;
-import dev.bourse.shared.telemetry.Counter;
-import dev.bourse.web.view.BrowserClient;
-import io.vertx.core.Future;
+import dev.bourse.shared.time.Clock;
+import dev.bourse.web.view.FrameSink;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.handler.sockjs.SockJSSocket;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The socket of one browser. It counts the characters that were written but not sent yet, because SockJS's own socket
- * never reports that it is full. Used on the clients' context.
- */
-final class BridgeSocket {
-    /** The socket accepts no frame while more characters are pending. */
-    static final int FULL = 64 * 1024;
+/** The socket of one browser, with its limits. Used on the clients' context. */
+final class BridgeSocket implements FrameSink {
+    /** The socket accepts no frame while more bytes are pending. */
+    private static final int FULL = 64 * 1024;
 
-    /** The socket is closed if more characters are pending. */
-    static final int MAX_PENDING = 512 * 1024;
+    /** The socket is closed if more bytes are pending. */
+    private static final int MAX_PENDING = 512 * 1024;
 
-    private final SockJSSocket socket;
+    private final Transport transport;
     private final TokenBucket messages;
-    private final Counter neverRead;
-    private int pending;
+    private final WebMetrics metrics;
+    private final Clock clock;
     private boolean closed;
-    private @Nullable String clientId;
-    private @Nullable BrowserClient client;
+    private String address = "";
+    private byte[] envelope = {};
 
-    /** @param neverRead counts sockets that were closed because the browser does not read */
-    BridgeSocket(SockJSSocket socket, TokenBucket messages, Counter neverRead) {
-        this.socket = socket;
-        this.messages = messages;
-        this.neverRead = neverRead;
+    /** @param messagesPerSecond limit for the browser, with bursts of twice as many */
+    BridgeSocket(Transport transport, int messagesPerSecond, WebMetrics metrics, Clock clock) {
+        this.transport = transport;
+        this.messages = new TokenBucket(messagesPerSecond, 2.0 * messagesPerSecond, clock.nanos());
+        this.metrics = metrics;
+        this.clock = clock;
     }
 
-    boolean admitsMessage(long nowNanos) {
-        return messages.take(nowNanos) == 0;
-    }
-
-    @Nullable
-    String clientId() {
-        return clientId;
-    }
-
-    @Nullable
-    BrowserClient client() {
-        return client;
-    }
-
-    void bind(String id, BrowserClient bound) {
-        clientId = id;
-        client = bound;
-    }
-
-    /** Unbinds the client and returns it. */
-    @Nullable
-    BrowserClient unbind() {
-        BrowserClient former = client;
-        client = null;
-        return former;
-    }
-
-    boolean hasRoom() {
-        return pending < FULL && !socket.writeQueueFull();
-    }
-
-    /**
-     * Writes a text. The future completes when the text was sent. If too many characters are pending, the socket is
-     * closed instead.
-     */
-    Future<Void> write(String text) {
-        if (closed) {
-            return Future.failedFuture("the socket is closed");
-        }
-        if (pending + text.length() > MAX_PENDING) {
-            neverRead.increment();
+    /** Whether a message of the browser may be handled. The socket is closed if there are too many. */
+    boolean admitsMessage() {
+        if (!closed && messages.take(clock.nanos()) != 0) {
+            metrics.overLimit.increment();
             close();
-            return Future.failedFuture("the browser does not read");
         }
-        pending += text.length();
-        return socket.write(text).onComplete(gone -> pending -= text.length());
+        return !closed;
     }
 
-    /** Closes the socket immediately, without sending pending characters. */
+    /** The address of the frames, empty until the browser has registered it. */
+    String address() {
+        return address;
+    }
+
+    void register(String frames) {
+        address = frames;
+        envelope = ("{\"type\":\"rec\",\"address\":\"" + frames + "\",\"body\":").getBytes(StandardCharsets.US_ASCII);
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return !closed && transport.pending() < FULL;
+    }
+
+    @Override
+    public void frame(byte[] json, int length, long ingestedNanos) {
+        transport.write(envelope, json, length);
+        metrics.frames.increment();
+        metrics.frameBytes.add(envelope.length + length + 1L);
+        if (ingestedNanos > 0) {
+            metrics.written.record(clock.nanos() - ingestedNanos);
+        }
+    }
+
+    @Override
+    public void delayed() {
+        metrics.delayed.increment();
+    }
+
+    /** Writes an answer. If too many bytes are pending, the socket is closed instead. */
+    void answer(String text) {
+        if (transport.pending() > MAX_PENDING) {
+            metrics.neverRead.increment();
+            close();
+        } else {
+            metrics.answerBytes.add(text.length());
+            transport.write(text);
+        }
+    }
+
+    @Override
+    public void close(Reason reason) {
+        (reason == Reason.NEVER_VIEWED ? metrics.neverViewed : metrics.neverAcknowledged).increment();
+        close();
+    }
+
     void close() {
         if (!closed) {
             closed = true;
-            socket.close();
+            transport.close();
         }
+    }
+
+    void closedByPeer() {
+        closed = true;
     }
 
     static String received(String address, JsonObject body) {

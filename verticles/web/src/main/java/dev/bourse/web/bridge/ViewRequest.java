@@ -5,11 +5,13 @@ import dev.bourse.shared.indicator.Indicator;
 import dev.bourse.web.market.RowQuery;
 import dev.bourse.web.market.Sort;
 import dev.bourse.web.view.PageView;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,79 +25,95 @@ final class ViewRequest {
     private ViewRequest() {}
 
     static PageView view(JsonObject body) {
-        JsonObject rows = object(body, "rows", "rows");
-        if (rows == null) {
-            throw invalid("rows", null, "an object");
-        }
-        String sortWord = text(rows, "sort", "rows.sort");
-        Sort sort = Sort.of(sortWord).orElseThrow(() -> invalid("rows.sort", sortWord, "one of " + SORTS));
-        String search = rows.containsKey("search") ? text(rows, "search", "rows.search") : "";
-        RowQuery query = new RowQuery(search, sort, flag(rows, "descending", "rows.descending"));
         return new PageView(
-                query,
-                Math.toIntExact(number(rows, "offset", "rows.offset", PageView.MAX_OFFSET)),
-                Math.toIntExact(number(rows, "limit", "rows.limit", PageView.MAX_ROWS)),
-                chart(object(body, "chart", "chart")),
-                flag(body, "signals", "signals"));
+                list(body, "windows", JsonObject.class, PageView.MAX_WINDOWS)
+                        .map(ViewRequest::window)
+                        .toList(),
+                list(body, "charts", JsonObject.class, PageView.MAX_CHARTS)
+                        .map(ViewRequest::chart)
+                        .toList(),
+                flag(body, "signals"),
+                flag(body, "summary"));
     }
 
     static long sequence(JsonObject body) {
-        return number(body, "sequence", "sequence", Long.MAX_VALUE);
+        return number(body, "sequence", Long.MAX_VALUE);
     }
 
-    private static PageView.@Nullable ChartView chart(@Nullable JsonObject chart) {
-        if (chart == null) {
-            return null;
+    private static PageView.Window window(JsonObject window) {
+        int id = (int) number(window, "id", Integer.MAX_VALUE);
+        if (window.containsKey("symbols")) {
+            return new PageView.Named(
+                    id, list(window, "symbols", String.class, PageView.MAX_ROWS).toList());
         }
-        return new PageView.ChartView(
-                text(chart, "symbol", "chart.symbol"),
-                parse(chart, "period", BarSize::parse),
-                chart.containsKey("indicators") ? parse(chart, "indicators", Indicator::parseAll) : List.of());
+        String sortWord = text(window, "sort");
+        Sort sort = Sort.of(sortWord).orElseThrow(() -> invalid("sort", sortWord, "one of " + SORTS));
+        String search = window.containsKey("search") ? text(window, "search") : "";
+        return new PageView.Range(
+                id,
+                new RowQuery(search, sort, flag(window, "descending")),
+                (int) number(window, "offset", PageView.MAX_OFFSET),
+                (int) number(window, "limit", PageView.MAX_ROWS));
+    }
+
+    private static PageView.ChartView chart(JsonObject chart) {
+        int id = (int) number(chart, "id", Integer.MAX_VALUE);
+        try {
+            return new PageView.Bars(
+                    id,
+                    text(chart, "symbol"),
+                    parse(chart, "period", BarSize::parse),
+                    chart.containsKey("indicators") ? parse(chart, "indicators", Indicator::parseAll) : List.of());
+        } catch (IllegalArgumentException invalid) {
+            return new PageView.InvalidChart(id, String.valueOf(invalid.getMessage()));
+        }
     }
 
     private static <T> T parse(JsonObject chart, String name, Function<String, T> parser) {
-        String text = text(chart, name, "chart." + name);
+        String text = text(chart, name);
         try {
             return parser.apply(text);
         } catch (IllegalArgumentException invalid) {
-            throw new IllegalArgumentException("chart." + name + ": " + invalid.getMessage(), invalid);
+            throw new IllegalArgumentException(name + ": " + invalid.getMessage(), invalid);
         }
     }
 
-    private static @Nullable JsonObject object(JsonObject in, String name, String field) {
-        return switch (in.getValue(name)) {
-            case null -> null;
-            case JsonObject object -> object;
-            case Object other -> throw invalid(field, other, "an object");
-        };
+    private static <T> Stream<T> list(JsonObject in, String name, Class<T> type, int max) {
+        Object value = in.getValue(name, new JsonArray());
+        if (value instanceof JsonArray list
+                && list.size() <= max
+                && list.stream().allMatch(type::isInstance)) {
+            return list.stream().map(type::cast);
+        }
+        throw invalid(name, value, "a list of up to " + max + " " + name);
     }
 
-    private static String text(JsonObject in, String name, String field) {
+    private static String text(JsonObject in, String name) {
         if (in.getValue(name) instanceof String text) {
             return text;
         }
-        throw invalid(field, in.getValue(name), "a string");
+        throw invalid(name, in.getValue(name), "a string");
     }
 
-    private static boolean flag(JsonObject in, String name, String field) {
+    private static boolean flag(JsonObject in, String name) {
         return switch (in.getValue(name)) {
             case null -> false;
             case Boolean flag -> flag;
-            case Object other -> throw invalid(field, other, "true or false");
+            case Object other -> throw invalid(name, other, "true or false");
         };
     }
 
-    private static long number(JsonObject in, String name, String field, long max) {
+    private static long number(JsonObject in, String name, long max) {
         Object value = in.getValue(name);
         if ((value instanceof Integer || value instanceof Long) && value instanceof Number number) {
             if (number.longValue() >= 0 && number.longValue() <= max) {
                 return number.longValue();
             }
         }
-        throw invalid(field, value, "a whole number from 0 to " + max);
+        throw invalid(name, value, "a whole number from 0 to " + max);
     }
 
-    private static IllegalArgumentException invalid(String field, @Nullable Object value, String allowed) {
+    static IllegalArgumentException invalid(String field, @Nullable Object value, String allowed) {
         String shown = String.valueOf(value);
         String brief = shown.length() <= 40 ? shown : shown.substring(0, 40) + "...";
         return new IllegalArgumentException(field + ": '" + brief + "' is not allowed; allowed is " + allowed);

@@ -1,5 +1,6 @@
 package dev.bourse.web.market;
 
+import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.Scale;
 import dev.bourse.shared.message.StateDecimals;
 import dev.bourse.shared.message.StateField;
@@ -20,6 +21,7 @@ public final class MarketView {
     private @Nullable String[] signalClasses = new String[0];
     private @Nullable NewestState[] states = new NewestState[0];
     private long version;
+    private long trades;
     private long lastTickMillis = Long.MIN_VALUE / 2;
 
     public InstrumentTable instruments() {
@@ -82,17 +84,32 @@ public final class MarketView {
         return lastTickMillis;
     }
 
+    /** The number of trades since the first row of each instrument, without derived instruments. */
+    public long trades() {
+        return trades;
+    }
+
     void tickedAt(long millis) {
         lastTickMillis = millis;
     }
 
     void row(int slot, long[] source, int offset) {
         Scale before = scale(slot);
+        countTrades(slot, source[offset + RowColumn.TRADES.ordinal()]);
         System.arraycopy(source, offset, rows, slot * RowColumn.STRIDE, RowColumn.STRIDE);
         if (!scale(slot).equals(before)) {
             instrumentsVersion++;
         }
         versions[slot] = ++version;
+    }
+
+    private void countTrades(int slot, long inSession) {
+        long before = value(slot, RowColumn.TRADES);
+        boolean known = before != StateField.ABSENT && inSession != StateField.ABSENT;
+        if (known && !Instrument.isDerived(instruments.instrument(slot).symbol())) {
+            // The number falls when a session begins, and when a new owner replays ticks.
+            trades += Math.max(0, inSession - before);
+        }
     }
 
     /** All columns of an instrument's state, null if it has none. */

@@ -1,25 +1,28 @@
 package dev.bourse.web.view;
 
-import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.web.chart.Chart;
 import dev.bourse.web.chart.Charts;
 import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.SignalLog;
-import dev.bourse.web.market.SortedRows;
 import dev.bourse.web.market.SortedRowsCache;
+import dev.bourse.web.view.BrowserClient.ShownChart;
 import dev.bourse.web.view.FrameSink.Reason;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All clients of this process. {@link #tick} sends each client the frame that is due, if the client has credit. A
- * client without credit gets the newest values later. Used by one thread, which passes the time of its clock in
- * milliseconds.
+ * All clients of this process. They form {@link #TURNS} groups that are served in turn, which spreads the work over the
+ * frame interval. A client without credit gets the newest values later. Used by one thread, which passes the time of
+ * its clock in milliseconds.
  */
 public final class BrowserClients {
+    /** Number of turns in a frame interval. */
+    public static final int TURNS = 10;
+
     /** Number of signals in the first frame after a client started to display them. */
     private static final int FIRST_SIGNALS = FrameWriter.MAX_SIGNALS;
 
@@ -29,7 +32,9 @@ public final class BrowserClients {
     private final Charts charts;
     private final Timing timing;
     private final FrameWriter writer;
-    private final Set<BrowserClient> clients = new LinkedHashSet<>();
+    private final List<List<BrowserClient>> groups =
+            Stream.<List<BrowserClient>>generate(ArrayList::new).limit(TURNS).toList();
+    private long lastTurn;
 
     public BrowserClients(
             MarketView market, SignalLog signals, SortedRowsCache sortedRowsCache, Charts charts, Timing timing) {
@@ -44,7 +49,7 @@ public final class BrowserClients {
     /**
      * The time limits for clients in milliseconds.
      *
-     * @param frame shortest time between two frames
+     * @param frame usual time between two frames
      * @param heartbeat longest time between two frames
      * @param timeout time after which a client is disconnected if it does not acknowledge a frame, or does not send its
      *     first view
@@ -53,111 +58,138 @@ public final class BrowserClients {
     public record Timing(long frame, long heartbeat, long timeout, long stale) {}
 
     /** Adds a client. It gets frames after its first view. */
-    public BrowserClient connect(long nowMillis) {
-        BrowserClient client = new BrowserClient(new FrameThrottle(timing.frame(), nowMillis), nowMillis);
-        clients.add(client);
+    public BrowserClient connect(FrameSink sink, long nowMillis) {
+        BrowserClient client = new BrowserClient(sink, nowMillis);
+        Collections.min(groups, Comparator.comparingInt(List::size)).add(client);
         return client;
     }
 
-    /**
-     * Changes the view of a client.
-     *
-     * @return number of rows that match its search
-     * @throws IllegalArgumentException with the field, its value and the allowed values. The client keeps its previous
-     *     view then
-     */
-    public int view(BrowserClient client, PageView view, long nowMillis) {
-        Instrument charted = charted(view);
-        PageView.ChartView drawn = view.chart();
-        Chart chart =
-                charted == null || drawn == null ? null : charts.acquire(charted, drawn.period(), drawn.indicators());
-        SortedRows sortedRows = sortedRowsCache.acquire(view.query(), nowMillis);
-        SortedRows formerSortedRows = client.sortedRows();
-        Chart formerChart = client.chart();
-        client.show(view, sortedRows, chart, signals, FIRST_SIGNALS);
-        release(formerSortedRows, formerChart);
-        return sortedRows.count();
+    /** Changes the view of a client. Windows and charts that keep their ids continue with what they have received. */
+    public void view(BrowserClient client, PageView view, long nowMillis) {
+        ShownWindow[] windows = view.windows().stream()
+                .map(window -> acquire(client, window, nowMillis))
+                .toArray(ShownWindow[]::new);
+        ShownChart[] shownCharts =
+                view.charts().stream().map(chart -> acquire(client, chart)).toArray(ShownChart[]::new);
+        release(client);
+        PageView before = client.view;
+        if (before == null || !before.signals()) {
+            client.signalNumber = Math.max(signals.oldest(), signals.next() - FIRST_SIGNALS);
+            client.signalsBegin = true;
+        }
+        if (before == null || !before.summary()) {
+            client.summaryVersion = -1;
+        }
+        client.view = view;
+        client.windows = windows;
+        client.charts = shownCharts;
+        client.instrumentsVersion = market.instrumentsVersion();
     }
 
     /** Handles an acknowledgement as {@link FrameThrottle#acknowledge} does. */
     public void acknowledge(BrowserClient client, long sequence, long nowMillis) {
-        client.throttle().acknowledge(sequence, nowMillis);
+        client.throttle.acknowledge(sequence, nowMillis);
     }
 
     /** Removes a client. A second call has no effect. */
     public void disconnect(BrowserClient client) {
-        if (clients.remove(client)) {
-            release(client.sortedRows(), client.chart());
+        for (List<BrowserClient> group : groups) {
+            if (group.remove(client)) {
+                release(client);
+                client.view = null;
+                return;
+            }
         }
     }
 
     public int size() {
-        return clients.size();
+        return groups.stream().mapToInt(List::size).sum();
     }
 
-    /** Sends the frames that are due. Call it several times in each frame interval. */
-    public void tick(long nowMillis, FrameSink sink) {
-        List<BrowserClient> silent = new ArrayList<>(0);
-        for (BrowserClient client : clients) {
-            if (!serve(client, nowMillis, sink)) {
-                silent.add(client);
+    /** Serves the groups whose turn has come since the last call. Call it {@link #TURNS} times in each interval. */
+    public void tick(long nowMillis) {
+        writer.refresh(nowMillis);
+        long current = nowMillis * TURNS / timing.frame();
+        for (long turn = Math.max(lastTurn, current - TURNS) + 1; turn <= current; turn++) {
+            // A copy, because a client whose socket fails is removed at once.
+            for (BrowserClient client : groups.get(Math.floorMod(turn, TURNS)).toArray(BrowserClient[]::new)) {
+                serve(client, nowMillis);
             }
         }
-        for (BrowserClient client : silent) {
+        lastTurn = current;
+    }
+
+    private void serve(BrowserClient client, long nowMillis) {
+        PageView view = client.view;
+        if (view == null) {
+            closeAfterTimeout(client, nowMillis - client.connectedMillis, Reason.NEVER_VIEWED);
+            return;
+        }
+        if (client.instrumentsVersion != market.instrumentsVersion()) {
+            view(client, view, nowMillis);
+        }
+        for (ShownWindow window : client.windows) {
+            if (window.sorted != null) {
+                sortedRowsCache.refresh(window.sorted, nowMillis);
+            }
+        }
+        if (!writer.hasNewData(client, view) && !client.throttle.isIdleFor(nowMillis, timing.heartbeat())) {
+            return;
+        }
+        if (client.throttle.hasCredit() && client.sink.hasRoom()) {
+            writer.send(client, view, nowMillis, Math.abs(nowMillis - market.lastTickMillis()) <= timing.stale());
+        } else {
+            client.sink.delayed();
+            closeAfterTimeout(client, client.throttle.delay(nowMillis), Reason.NEVER_ACKNOWLEDGED);
+        }
+    }
+
+    private void closeAfterTimeout(BrowserClient client, long waitedMillis, Reason reason) {
+        if (waitedMillis >= timing.timeout()) {
             disconnect(client);
-            sink.close(client, client.view() == null ? Reason.NEVER_VIEWED : Reason.NEVER_ACKNOWLEDGED);
+            client.sink.close(reason);
         }
     }
 
-    /**
-     * Sends the client's frame if it is due.
-     *
-     * @return false if the client must be disconnected
-     */
-    private boolean serve(BrowserClient client, long nowMillis, FrameSink sink) {
-        SortedRows sortedRows = client.sortedRows();
-        if (sortedRows == null) {
-            return nowMillis - client.connectedMillis() < timing.timeout();
-        }
-        FrameThrottle throttle = client.throttle();
-        if (!throttle.isDue(nowMillis)) {
-            return true;
-        }
-        sortedRowsCache.refresh(sortedRows, nowMillis);
-        if (!client.hasNewData(market, signals) && !throttle.isIdleFor(nowMillis, timing.heartbeat())) {
-            return true;
-        }
-        if (!throttle.hasCredit() || !sink.hasRoom(client)) {
-            if (throttle.delay(nowMillis)) {
-                sink.delayed(client);
+    private ShownWindow acquire(BrowserClient client, PageView.Window view, long nowMillis) {
+        ShownWindow window = new ShownWindow(
+                view, view instanceof PageView.Range range ? sortedRowsCache.acquire(range.query(), nowMillis) : null);
+        for (ShownWindow before : client.windows) {
+            // Slots and decimals are valid for one version of the instruments.
+            if (before.view.id() == view.id() && client.instrumentsVersion == market.instrumentsVersion()) {
+                window.continueFrom(before);
             }
-            return throttle.delayMillis(nowMillis) < timing.timeout();
         }
-        boolean live = Math.abs(nowMillis - market.lastTickMillis()) <= timing.stale();
-        CharSequence frame = writer.write(client, nowMillis, live);
-        sink.frame(client, frame, writer.ingestedNanos());
-        return true;
+        return window;
     }
 
-    private @Nullable Instrument charted(PageView view) {
-        PageView.ChartView wanted = view.chart();
-        if (wanted == null) {
-            return null;
+    private ShownChart acquire(BrowserClient client, PageView.ChartView view) {
+        ShownChart shown = new ShownChart(view, view instanceof PageView.Bars bars ? acquire(bars) : null);
+        for (ShownChart before : client.charts) {
+            if (before.view.equals(view) && before.chart == shown.chart) {
+                shown.sentVersion = before.sentVersion;
+            }
         }
-        int slot = market.instruments().slot(wanted.symbol());
-        if (slot < 0) {
-            throw new IllegalArgumentException(
-                    "chart.symbol: '" + wanted.symbol() + "' is not allowed; allowed is the symbol of an instrument");
-        }
-        return market.instruments().instrument(slot);
+        return shown;
     }
 
-    private void release(@Nullable SortedRows sortedRows, @Nullable Chart chart) {
-        if (sortedRows != null) {
-            sortedRowsCache.release(sortedRows);
+    private @Nullable Chart acquire(PageView.Bars bars) {
+        int slot = market.instruments().slot(bars.symbol());
+        return slot < 0
+                ? null
+                : charts.acquire(market.instruments().instrument(slot), bars.period(), bars.indicators());
+    }
+
+    private void release(BrowserClient client) {
+        for (ShownWindow window : client.windows) {
+            if (window.sorted != null) {
+                sortedRowsCache.release(window.sorted);
+            }
         }
-        if (chart != null) {
-            charts.release(chart);
+        for (ShownChart shown : client.charts) {
+            if (shown.chart != null) {
+                charts.release(shown.chart);
+            }
         }
     }
 }

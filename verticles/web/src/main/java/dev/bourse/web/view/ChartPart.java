@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Writes the field {@code chart} of a frame. Bars without prices cannot be drawn and are left out. */
+/** Writes the fields of a chart in a frame. Bars without prices cannot be drawn and are left out. */
 final class ChartPart {
     private ChartPart() {}
 
@@ -17,10 +17,8 @@ final class ChartPart {
         List<Bar> bars = chart.changedAfter(seen).stream()
                 .filter(bar -> bar.prices().isPresent())
                 .toList();
-        out.field("chart").begin('{').field("symbol").string(chart.instrument().symbol());
-        out.field("period").string(chart.period().toString());
         chart.rejection().ifPresent(reason -> out.field("error").string(reason));
-        if (chart.restartedAfter(seen)) {
+        if (seen < 0 || chart.restartedAfter(seen)) {
             out.field("replace").bool(true);
         }
         if (!bars.isEmpty()) {
@@ -31,7 +29,7 @@ final class ChartPart {
         List<String> columns = indicators(out, chart.indicators());
         out.field("bars").begin('[');
         bars.forEach(bar -> bar(out, bar, columns));
-        out.end(']').end('}');
+        out.end(']');
     }
 
     /** Describes the indicators, and returns the columns of all. */

@@ -1,24 +1,24 @@
 package dev.bourse.web.view;
 
-/** Sends frames to the sockets of the clients. Called by the clients' thread. */
+/** Sends frames to the socket of one client. Called by the clients' thread. */
 public interface FrameSink {
-    /** Whether the client's socket can accept a frame. */
-    boolean hasRoom(BrowserClient client);
+    /** Whether the socket can accept a frame. */
+    boolean hasRoom();
 
     /**
-     * Sends a frame to a client.
+     * Sends a frame.
      *
-     * @param json text of the frame, valid only during the call
+     * @param json the frame in the first {@code length} bytes, all ASCII, valid only during the call
      * @param ingestedNanos time at which the oldest tick in its rows entered the system, in nanoseconds since 1970, 0
      *     without rows
      */
-    void frame(BrowserClient client, CharSequence json, long ingestedNanos);
+    void frame(byte[] json, int length, long ingestedNanos);
 
     /** Called when a due frame is delayed, because the client has no credit or its socket is full. */
-    void delayed(BrowserClient client);
+    void delayed();
 
-    /** Disconnects a client, which was already removed. */
-    void close(BrowserClient client, Reason reason);
+    /** Disconnects the client, which was already removed. */
+    void close(Reason reason);
 
     /** The reason why a client is disconnected. */
     enum Reason {

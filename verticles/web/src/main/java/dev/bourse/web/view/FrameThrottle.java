@@ -1,37 +1,21 @@
 package dev.bourse.web.view;
 
 /**
- * Decides when a client may get its next frame: at most one in {@code frameMillis}, and at most {@link #CREDIT} without
- * acknowledgement. Delayed frames are counted, one in each {@code frameMillis}, and the next frame contains their
- * number. Times are milliseconds of the time of day. If the clock is set back, a frame is delayed by one interval at
- * most.
+ * Decides whether a client may get a frame: at most {@link #CREDIT} are without acknowledgement. Delayed frames are
+ * counted, and the next frame contains their number. Times are milliseconds of a clock that may be set back.
  */
 final class FrameThrottle {
-    /** Maximum number of frames without acknowledgement. */
-    static final int CREDIT = 2;
+    /** Pages acknowledge every tenth frame. The other five are for the way to the page and back. */
+    static final int CREDIT = 15;
 
-    private final long frameMillis;
     private long sent;
     private long acknowledged;
     private long lastFrameMillis;
-    private long lastSkipMillis;
     private long waitingSinceMillis;
-    private boolean waiting;
     private long skipped;
 
-    FrameThrottle(long frameMillis, long nowMillis) {
-        this.frameMillis = frameMillis;
-        this.lastFrameMillis = nowMillis - frameMillis;
-        this.lastSkipMillis = lastFrameMillis;
-    }
-
-    /** Whether the shortest time since the last frame has passed. */
-    boolean isDue(long nowMillis) {
-        return Math.abs(nowMillis - lastFrameMillis) >= frameMillis;
-    }
-
     boolean isIdleFor(long nowMillis, long millis) {
-        return Math.abs(nowMillis - lastFrameMillis) >= millis;
+        return sent == 0 || Math.abs(nowMillis - lastFrameMillis) >= millis;
     }
 
     boolean hasCredit() {
@@ -45,8 +29,6 @@ final class FrameThrottle {
      */
     long send(long nowMillis) {
         lastFrameMillis = nowMillis;
-        lastSkipMillis = nowMillis;
-        waiting = false;
         skipped = 0;
         return ++sent;
     }
@@ -54,24 +36,13 @@ final class FrameThrottle {
     /**
      * Records that a due frame is delayed.
      *
-     * @return whether it must be counted
+     * @return the time for which frames have been delayed without any acknowledgement
      */
-    boolean delay(long nowMillis) {
-        if (!waiting || nowMillis < waitingSinceMillis) {
-            waiting = true;
+    long delay(long nowMillis) {
+        if (skipped++ == 0 || nowMillis < waitingSinceMillis) {
             waitingSinceMillis = nowMillis;
         }
-        if (Math.abs(nowMillis - lastSkipMillis) < frameMillis) {
-            return false;
-        }
-        lastSkipMillis = nowMillis;
-        skipped++;
-        return true;
-    }
-
-    /** The time for which a frame has been delayed without any acknowledgement. */
-    long delayMillis(long nowMillis) {
-        return waiting ? nowMillis - waitingSinceMillis : 0;
+        return nowMillis - waitingSinceMillis;
     }
 
     long skipped() {
@@ -88,7 +59,9 @@ final class FrameThrottle {
             throw new IllegalArgumentException(
                     "sequence: '" + sequence + "' is not allowed; allowed is 1 to " + sent + ", the last frame sent");
         }
-        acknowledged = Math.max(acknowledged, sequence);
-        waitingSinceMillis = nowMillis;
+        if (sequence > acknowledged) {
+            acknowledged = sequence;
+            waitingSinceMillis = nowMillis;
+        }
     }
 }

@@ -2,96 +2,120 @@ package dev.bourse.web.view;
 
 import dev.bourse.shared.message.StateField;
 import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Writes JSON into a buffer that is reused, and adds the commas. */
+/** Writes JSON as ASCII into a buffer that is reused, and adds the commas. */
 final class JsonWriter {
-    private final StringBuilder text = new StringBuilder(16 * 1024);
+    private byte[] bytes = new byte[16 * 1024];
+    private int length;
     private boolean comma;
 
-    void clear() {
-        text.setLength(0);
+    JsonWriter clear() {
+        length = 0;
         comma = false;
+        return this;
     }
 
-    CharSequence text() {
-        return text;
+    /** The buffer, of which {@link #length} bytes are used. */
+    byte[] bytes() {
+        return bytes;
+    }
+
+    int length() {
+        return length;
+    }
+
+    byte[] copy() {
+        return Arrays.copyOf(bytes, length);
     }
 
     JsonWriter begin(char bracket) {
-        separate();
-        text.append(bracket);
+        separate().append(bracket);
         comma = false;
         return this;
     }
 
     JsonWriter end(char bracket) {
-        text.append(bracket);
         comma = true;
-        return this;
+        return append(bracket);
     }
 
     /** Writes the name of a field, which must not contain characters that need escaping. */
     JsonWriter field(String name) {
-        separate();
-        text.append('"').append(name).append("\":");
+        separate().append('"').append(name).append('"').append(':');
         comma = false;
+        return this;
+    }
+
+    /** Writes a value or fields that are JSON already. */
+    JsonWriter encoded(byte[] json) {
+        separate().reserve(json.length);
+        System.arraycopy(json, 0, bytes, length, json.length);
+        length += json.length;
         return this;
     }
 
     /** Writes a decimal number, or null. */
     JsonWriter number(@Nullable BigDecimal value) {
-        separate();
-        text.append(value == null ? "null" : value.toPlainString());
-        return this;
+        return separate().append(value == null ? "null" : value.toPlainString());
     }
 
     /** Writes a number, or null for {@link StateField#ABSENT}. */
     JsonWriter number(long value) {
-        separate();
-        if (value == StateField.ABSENT) {
-            text.append("null");
-        } else {
-            text.append(value);
-        }
-        return this;
+        return separate().append(value == StateField.ABSENT ? "null" : Long.toString(value));
     }
 
     JsonWriter bool(boolean value) {
-        separate();
-        text.append(value);
-        return this;
+        return separate().append(String.valueOf(value));
     }
 
     JsonWriter string(@Nullable String value) {
         separate();
         if (value == null) {
-            text.append("null");
-            return this;
+            return append("null");
         }
-        text.append('"');
+        append('"');
         for (int i = 0; i < value.length(); i++) {
-            character(value.charAt(i));
+            char c = value.charAt(i);
+            if (c == '"' || c == '\\') {
+                append('\\').append(c);
+            } else if (c < ' ' || c > '~') {
+                append("\\u").append(HexFormat.of().toHexDigits(c));
+            } else {
+                append(c);
+            }
         }
-        text.append('"');
+        return append('"');
+    }
+
+    private JsonWriter separate() {
+        if (comma) {
+            append(',');
+        }
+        comma = true;
         return this;
     }
 
-    private void character(char c) {
-        if (c == '"' || c == '\\') {
-            text.append('\\').append(c);
-        } else if (c < ' ' || c > '~') {
-            text.append("\\u").append(Character.forDigit(c >> 12, 16)).append(Character.forDigit((c >> 8) & 15, 16));
-            text.append(Character.forDigit((c >> 4) & 15, 16)).append(Character.forDigit(c & 15, 16));
-        } else {
-            text.append(c);
-        }
+    private JsonWriter append(char ascii) {
+        reserve(1);
+        bytes[length++] = (byte) ascii;
+        return this;
     }
 
-    private void separate() {
-        if (comma) {
-            text.append(',');
+    private JsonWriter append(String ascii) {
+        reserve(ascii.length());
+        for (int i = 0; i < ascii.length(); i++) {
+            bytes[length + i] = (byte) ascii.charAt(i);
         }
-        comma = true;
+        length += ascii.length();
+        return this;
+    }
+
+    private void reserve(int more) {
+        if (length + more > bytes.length) {
+            bytes = Arrays.copyOf(bytes, 2 * (length + more));
+        }
     }
 }

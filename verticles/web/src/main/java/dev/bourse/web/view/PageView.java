@@ -4,37 +4,81 @@ import dev.bourse.shared.bar.BarSize;
 import dev.bourse.shared.indicator.Indicator;
 import dev.bourse.web.market.RowQuery;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
 /**
- * What a page displays.
+ * What the panels of a page display. The page gives each window and each chart an id, which frames repeat.
  *
- * @param query selection and order of the rows
- * @param offset position of the first visible row
- * @param limit number of visible rows, at most {@link #MAX_ROWS}
- * @param chart the chart, null for none
- * @param signals whether the list of signals is visible
+ * @param signals whether the page displays signals
+ * @param summary whether the page displays the summary of the market
  */
-public record PageView(
-        RowQuery query, int offset, int limit, @Nullable ChartView chart, boolean signals) {
-    /** Maximum number of visible rows. */
+public record PageView(List<Window> windows, List<ChartView> charts, boolean signals, boolean summary) {
+    /** Maximum number of windows. */
+    public static final int MAX_WINDOWS = 32;
+
+    /** Maximum number of charts. */
+    public static final int MAX_CHARTS = 16;
+
+    /** Maximum number of rows in one window. */
     public static final int MAX_ROWS = 200;
 
-    /** Maximum position of the first visible row. */
+    /** Maximum position of the first row of a window. */
     public static final int MAX_OFFSET = 10_000_000;
+
+    private static final int MAX_ROWS_OF_ALL = 2_000;
 
     /** @throws IllegalArgumentException with the field, its value and the allowed values */
     public PageView {
-        check("rows.offset", offset, MAX_OFFSET);
-        check("rows.limit", limit, MAX_ROWS);
+        windows = List.copyOf(windows);
+        charts = List.copyOf(charts);
+        requireDistinct("windows", windows.stream().mapToInt(Window::id));
+        requireDistinct("charts", charts.stream().mapToInt(ChartView::id));
+        int rows = windows.stream().mapToInt(Window::limit).sum();
+        if (rows > MAX_ROWS_OF_ALL) {
+            throw new IllegalArgumentException(
+                    "windows: " + rows + " rows are not allowed; allowed are " + MAX_ROWS_OF_ALL + " in all windows");
+        }
     }
 
-    /** The chart of an instrument. */
-    public record ChartView(String symbol, BarSize period, List<Indicator> indicators) {}
+    /** Rows that a panel displays. */
+    public sealed interface Window {
+        /** Identifies the window in frames. */
+        int id();
 
-    private static void check(String field, int value, int max) {
-        if (value < 0 || value > max) {
-            throw new IllegalArgumentException(field + ": '" + value + "' is not allowed; allowed is 0 to " + max);
+        /** The maximum number of rows. */
+        int limit();
+    }
+
+    /** A range of the rows that a query selects and sorts. */
+    public record Range(int id, RowQuery query, int offset, int limit) implements Window {}
+
+    /** The rows of these symbols in this order, without unknown ones. */
+    public record Named(int id, List<String> symbols) implements Window {
+        @Override
+        public int limit() {
+            return symbols.size();
+        }
+    }
+
+    /** A chart that a panel displays. */
+    public sealed interface ChartView {
+        /** Identifies the chart in frames. */
+        int id();
+    }
+
+    /** The bars of an instrument. */
+    public record Bars(int id, String symbol, BarSize period, List<Indicator> indicators) implements ChartView {}
+
+    /** A chart with a wrong period or indicator. Users type those, so the other panels are served nevertheless. */
+    public record InvalidChart(int id, String reason) implements ChartView {}
+
+    private static void requireDistinct(String field, IntStream ids) {
+        int[] sorted = ids.sorted().toArray();
+        for (int i = 1; i < sorted.length; i++) {
+            if (sorted[i] == sorted[i - 1]) {
+                throw new IllegalArgumentException(
+                        field + ".id: '" + sorted[i] + "' is not allowed twice; allowed are different ids");
+            }
         }
     }
 }

@@ -9,15 +9,15 @@ class FrameThrottleTest {
     private static final long NOW = 1_700_000_000_000L;
     private static final long HOUR = 3_600_000;
 
-    private final FrameThrottle throttle = new FrameThrottle(100, NOW);
+    private final FrameThrottle throttle = new FrameThrottle();
 
     @Test
-    void aFrameIsDueAnIntervalAfterTheLastAndAtOnceWhenTheClockWasSetBack() {
+    void aHeartbeatIsDueAnIntervalAfterTheLastAndAtOnceWhenTheClockWasSetBack() {
         throttle.send(NOW);
 
-        assertThat(throttle.isDue(NOW + 99)).isFalse();
-        assertThat(throttle.isDue(NOW + 100)).isTrue();
-        assertThat(throttle.isDue(NOW - HOUR)).isTrue();
+        assertThat(throttle.isIdleFor(NOW + 99, 100)).isFalse();
+        assertThat(throttle.isIdleFor(NOW + 100, 100)).isTrue();
+        assertThat(throttle.isIdleFor(NOW - HOUR, 100)).isTrue();
     }
 
     @Test
@@ -26,6 +26,6 @@ class FrameThrottleTest {
 
         throttle.delay(NOW - HOUR);
 
-        assertThat(throttle.delayMillis(NOW - HOUR + 30_000)).isEqualTo(30_000);
+        assertThat(throttle.delay(NOW - HOUR + 30_000)).isEqualTo(30_000);
     }
 }
