@@ -4,6 +4,7 @@ import { EventStream, type EventStreamListener } from './event-stream.ts';
 import { followBooks, followEvents, followTrades } from './loops.ts';
 import { MarketStream, type MarketStreamListener } from './market-stream.ts';
 import type { BatchCommand, BatchResult, OrderPreview } from './order-types.ts';
+import { Preferences } from './preferences.ts';
 import { pathOf, Problem, request, type Query } from './request.ts';
 import { Retry } from './retry.ts';
 import { Session } from './session.ts';
@@ -61,6 +62,7 @@ export interface CallOptions {
 export class Bourse {
   /** Signs users in and out, for pages. */
   readonly session: Session;
+  readonly preferences: Preferences = new Preferences(this);
 
   private readonly url: string;
   private readonly options: Options;

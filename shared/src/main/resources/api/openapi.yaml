@@ -355,6 +355,67 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/EndedSessions'}
         default: {$ref: '#/components/responses/Refused'}
+  /v1/preferences:
+    get:
+      operationId: preferences
+      summary: List your preferences
+      description: 'Roles: trader, operator, auditor. Preferences are JSON documents that only you can read, such as the layouts of the page.'
+      x-roles: [trader, operator, auditor]
+      responses:
+        '200':
+          description: The names of the documents
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PreferenceNames'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/preferences/{name}:
+    get:
+      operationId: preference
+      summary: Get a preference
+      description: 'Roles: trader, operator, auditor. If you have not saved this document, the answer has no content.'
+      x-roles: [trader, operator, auditor]
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Name of the document}
+      responses:
+        '200':
+          description: The document
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Preference'}
+        default: {$ref: '#/components/responses/Refused'}
+    put:
+      operationId: savePreference
+      summary: Save a preference
+      description: 'Roles: trader, operator, auditor. API keys cannot make this call. You can have 64 documents with 1 MiB in all.'
+      x-roles: [trader, operator, auditor]
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Name of the document}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PreferenceContent'}
+      responses:
+        '200':
+          description: The name of the saved document
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Preference'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      operationId: deletePreference
+      summary: Delete a preference
+      description: 'Roles: trader, operator, auditor. API keys cannot make this call. An unknown name is no error.'
+      x-roles: [trader, operator, auditor]
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Name of the document}
+      responses:
+        '200':
+          description: The name of the deleted document
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Preference'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/key:
     get:
       operationId: keys
@@ -2658,6 +2719,25 @@ components:
       required: [content]
       properties:
         content: {type: string, minLength: 1, description: The file as Base64}
+    PreferenceNames:
+      type: object
+      additionalProperties: false
+      required: [names]
+      properties:
+        names: {type: array, items: {type: string}}
+    Preference:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string}
+        content: {type: string, description: JSON as text}
+    PreferenceContent:
+      type: object
+      additionalProperties: false
+      required: [content]
+      properties:
+        content: {type: string, minLength: 1, maxLength: 65536, description: JSON as text}
     FileStored:
       type: object
       additionalProperties: false

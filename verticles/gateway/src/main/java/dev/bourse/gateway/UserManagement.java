@@ -16,6 +16,7 @@ import dev.bourse.gateway.service.IdentityCalls;
 import dev.bourse.gateway.service.InternalUsers;
 import dev.bourse.gateway.service.KeyCalls;
 import dev.bourse.gateway.service.Passwords;
+import dev.bourse.gateway.service.PreferenceCalls;
 import dev.bourse.gateway.service.UserCalls;
 import dev.bourse.gateway.service.UserChangeListener;
 import dev.bourse.gateway.service.UserChanges;
@@ -127,6 +128,7 @@ final class UserManagement {
         new DemoCalls(options.registration().demo(), calls, changes, passwords, identity, random, clock).addTo();
         new KeyCalls(users, changes, signatures, random, clock).addTo(calls);
         new UserCalls(users, changes, sessions, passwords, random, clock, options.maxUsers()).addTo(calls);
+        new PreferenceCalls(database.preferences(), clock).addTo(calls);
         new DocumentCalls(vertx, users, database.documents()).addTo(calls);
         new AccountCalls(exchange, users, accounts, changes, clock).addTo(calls);
     }

@@ -82,7 +82,8 @@ class RolesIT {
         Map<String, List<String>> logged = new TreeMap<>();
         Map<String, List<String>> expected = new TreeMap<>();
         for (Made made : calls()) {
-            if (made.roles().contains("operator") && !made.roles().contains("public")) {
+            boolean personal = made.operation().toLowerCase(Locale.ROOT).contains("preference");
+            if (!personal && made.roles().contains("operator") && !made.roles().contains("public")) {
                 String name = "log-" + made.operation().toLowerCase(Locale.ROOT);
                 gateway.call(made, gateway.user(operator, name, "operator"));
                 bySocket(made, gateway.logIn(name, TestGateway.PASSWORD));

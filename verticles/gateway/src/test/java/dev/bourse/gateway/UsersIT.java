@@ -43,6 +43,30 @@ class UsersIT {
     }
 
     @Test
+    void preferencesBelongToTheirUserAndAreBounded() {
+        String token = gateway.user(operator, "tidy", "trader");
+        JsonObject large = JsonObject.of("content", '"' + "x".repeat(65_534) + '"');
+        for (int i = 0; i < 16; i++) {
+            expect(200, gateway.call("PUT", "/v1/preferences/p" + i, token, large));
+        }
+
+        assertThat(gateway.call("PUT", "/v1/preferences/more", token, large).code())
+                .isEqualTo("too-many-preferences");
+        assertThat(gateway.call("PUT", "/v1/preferences/p0", token, JsonObject.of("content", "{"))
+                        .field())
+                .isEqualTo("content");
+        expect(200, gateway.call("PUT", "/v1/preferences/p0", token, JsonObject.of("content", "[1]")));
+        assertThat(gateway.call("GET", "/v1/preferences/p0", token, null).json())
+                .isEqualTo(JsonObject.of("name", "p0", "content", "[1]"));
+        assertThat(gateway.call("GET", "/v1/preferences/p0", operator, null).json())
+                .isEqualTo(JsonObject.of("name", "p0"));
+        expect(200, gateway.call("DELETE", "/v1/preferences/p0", token, null));
+        assertThat(gateway.call("GET", "/v1/preferences", token, null).json().getJsonArray("names"))
+                .hasSize(15)
+                .doesNotContain("p0");
+    }
+
+    @Test
     void aDisabledUserHasNoSessionKeyOrConnectionUntilEnabledAgain() throws Exception {
         String token = gateway.user(operator, "disabled", "trader");
         ApiKey key = gateway.key(token);

@@ -46,6 +46,7 @@ public enum ErrorCode {
     TOO_MANY_ATTEMPTS(429, "Too many passwords were tried. The header Retry-After has the seconds to wait"),
     TOO_MANY_CONNECTIONS(503, "The server has reached its maximum number of WebSocket connections"),
     TOO_MANY_SUBSCRIPTIONS(400, "The connection has reached its maximum number of subscriptions"),
+    TOO_MANY_PREFERENCES(409, "A user can have 64 preferences with 1 MiB in all. Delete one first"),
     TOO_MANY_KEYS(409, "The user has the maximum number of API keys. Revoke one first"),
     TOO_MANY_USERS(503, "The gateway has reached its maximum number of users"),
 

@@ -2,6 +2,7 @@ package dev.bourse.gateway.rest;
 
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.service.PreferenceCalls;
 import dev.bourse.shared.http.limit.TokenBuckets;
 import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
@@ -12,11 +13,12 @@ import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 
 /**
- * Accepts the large bodies of KYC documents. To protect the memory, only traders with a session can send them, and few
- * at a time. Runs on the gateway's context.
+ * Accepts the large bodies of KYC documents and preferences. To protect the memory, only users with a session can send
+ * them, and few documents at a time. Runs on the gateway's context.
  */
 final class Uploads {
     private static final String PATH = "/v1/account/documents/:sha256";
+    private static final String PREFERENCE = "/v1/preferences/:name";
     private static final int MAX_AT_A_TIME = 8;
     private static final double PER_SECOND = 0.2;
     private static final int BURST = 20;
@@ -38,14 +40,25 @@ final class Uploads {
     void mount(Router router, int maxDocument) {
         router.put(PATH).handler(this::admit);
         router.put(PATH).handler(BodyHandler.create(false).setBodyLimit(maxDocument / 3 * 4 + OTHER_BYTES));
+        router.put(PREFERENCE).handler(context -> {
+            authorize(Call.SAVE_PREFERENCE, context);
+            context.next();
+        });
+        // A character takes up to three bytes.
+        router.put(PREFERENCE)
+                .handler(BodyHandler.create(false).setBodyLimit(3 * PreferenceCalls.MAX_LENGTH + OTHER_BYTES));
     }
 
-    private void admit(RoutingContext context) {
+    private Principal authorize(Call call, RoutingContext context) {
         String authorization = context.request().getHeader(HttpHeaders.AUTHORIZATION);
         Principal principal =
                 authorization == null ? Principal.PUBLIC : authentication.bearer(authorization, clock.millis());
-        Call.SEND_DOCUMENT.check(principal);
-        rates.admit(principal.user(), clock.nanos());
+        call.check(principal);
+        return principal;
+    }
+
+    private void admit(RoutingContext context) {
+        rates.admit(authorize(Call.SEND_DOCUMENT, context).user(), clock.nanos());
         if (active >= MAX_AT_A_TIME) {
             throw Problem.of(ErrorCode.OVERLOADED, "Too many documents arrive at the moment. Retry the request")
                     .retryAfter(1);

@@ -44,6 +44,8 @@ public final class Audit {
             .filter(call -> call.scope() == Scope.READ)
             .map(Call::operation)
             .toList();
+    /** Calls that concern only the look of the caller's own page. */
+    private static final Set<Call> PERSONAL = EnumSet.range(Call.PREFERENCES, Call.DELETE_PREFERENCE);
 
     private final AuditLog log;
     private final ChangedValues values;
@@ -58,7 +60,7 @@ public final class Audit {
     /** Executes a call, and records it if it belongs in the log. */
     Future<Reply> record(Call call, Request request, Supplier<Future<Reply>> answer) {
         Principal principal = request.principal();
-        if (!isRecorded(call, principal.role())) {
+        if (PERSONAL.contains(call) || !isRecorded(call, principal.role())) {
             return answer.get();
         }
         AuditEntry entry = entry(call, request);

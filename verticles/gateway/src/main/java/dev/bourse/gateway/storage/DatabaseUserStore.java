@@ -32,9 +32,9 @@ final class DatabaseUserStore implements UserStore {
         WHERE name = $1 AND version = $2 - 1 AND content IS NOT NULL\
         """;
     private static final String REMOVE = """
-        WITH removed AS (
-            DELETE FROM gateway.documents WHERE user_name = $1
-            AND EXISTS (SELECT FROM gateway.users WHERE name = $1 AND version = $2 AND content IS NOT NULL))
+        WITH removed AS (SELECT name FROM gateway.users WHERE name = $1 AND version = $2 AND content IS NOT NULL),
+            documents AS (DELETE FROM gateway.documents WHERE user_name IN (TABLE removed)),
+            preferences AS (DELETE FROM gateway.preferences WHERE user_name IN (TABLE removed))
         UPDATE gateway.users SET account = NULL, content = NULL
         WHERE name = $1 AND version = $2 AND content IS NOT NULL\
         """;

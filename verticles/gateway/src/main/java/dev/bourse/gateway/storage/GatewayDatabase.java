@@ -6,6 +6,7 @@ import dev.bourse.gateway.identity.SeenSignatures;
 import dev.bourse.gateway.identity.SessionState;
 import dev.bourse.gateway.port.AuditLog;
 import dev.bourse.gateway.port.DocumentStore;
+import dev.bourse.gateway.port.PreferenceStore;
 import dev.bourse.gateway.port.SessionStore;
 import dev.bourse.gateway.port.UserStore;
 import dev.bourse.shared.access.Secret;
@@ -126,6 +127,10 @@ public final class GatewayDatabase {
 
     public DocumentStore documents() {
         return documents;
+    }
+
+    public PreferenceStore preferences() {
+        return new DatabasePreferenceStore(tables);
     }
 
     /** Begins to follow the other gateways, and to store what waits. */
