@@ -2,7 +2,6 @@ package dev.bourse.web;
 
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.http.HttpListener;
-import dev.bourse.shared.http.Requests;
 import dev.bourse.shared.indicator.Indicator;
 import dev.bourse.shared.instrument.Universe;
 import dev.bourse.web.bridge.Bridge;
@@ -156,10 +155,7 @@ public final class WebServer extends VerticleBase {
         Router router = Router.router(vertx);
         router.route().handler(new SecurityHandler(options.allowedHosts()));
         router.get("/config.json").handler(this::sendConfiguration);
-        router.get("/eventbus/websocket").handler(context -> {
-            Requests.checkHandshake(context.request(), true);
-            context.request().toWebSocket().onSuccess(bridge::accept);
-        });
+        router.get("/eventbus/websocket").handler(context -> bridge.upgrade(context.request()));
         router.post("/eventbus/*").handler(BodyHandler.create(false).setBodyLimit(MAX_MESSAGE_BYTES));
         SockJSHandlerOptions sockJs = new SockJSHandlerOptions()
                 .addDisabledTransport(Transport.EVENT_SOURCE.toString())

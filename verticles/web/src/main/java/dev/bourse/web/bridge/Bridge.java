@@ -1,9 +1,12 @@
 package dev.bourse.web.bridge;
 
+import dev.bourse.shared.http.Requests;
 import dev.bourse.shared.telemetry.Telemetry;
 import dev.bourse.shared.time.Clock;
 import dev.bourse.web.view.BrowserClient;
 import dev.bourse.web.view.BrowserClients;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.handler.sockjs.SockJSSocket;
@@ -65,8 +68,13 @@ public final class Bridge {
     }
 
     /** Accepts a plain WebSocket. */
-    public void accept(ServerWebSocket socket) {
-        connect(new WebSocketTransport(socket)).ifPresent(browser -> {
+    public void upgrade(HttpServerRequest request) {
+        Requests.checkHandshake(request, true);
+        request.toWebSocket().onSuccess(socket -> accept(socket, request.connection()));
+    }
+
+    private void accept(ServerWebSocket socket, HttpConnection connection) {
+        connect(new WebSocketTransport(socket, connection)).ifPresent(browser -> {
             socket.textMessageHandler(browser::receive);
             socket.binaryMessageHandler(data -> browser.receive(data.toString()));
             socket.exceptionHandler(browser::failed);

@@ -5,8 +5,9 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.handler.codec.http.websocketx.WebSocketFrameEncoder;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.ServerWebSocket;
-import io.vertx.core.internal.http.WebSocketInternal;
+import io.vertx.core.net.impl.ConnectionBase;
 
 /**
  * A plain WebSocket. A frame is copied once, with the header of RFC 6455, into the buffer that the kernel reads. The
@@ -22,9 +23,9 @@ final class WebSocketTransport implements Transport {
     private final Channel channel;
     private final ChannelHandlerContext behindEncoder;
 
-    WebSocketTransport(ServerWebSocket socket) {
+    WebSocketTransport(ServerWebSocket socket, HttpConnection connection) {
         this.socket = socket;
-        this.channel = ((WebSocketInternal) socket).channelHandlerContext().channel();
+        this.channel = ((ConnectionBase) connection).channel();
         this.behindEncoder = channel.pipeline().context(WebSocketFrameEncoder.class);
     }
 
