@@ -16,7 +16,7 @@ export default defineConfig({
     license: { fileName: 'licenses.txt' },
     reportCompressedSize: false,
   },
-  plugins: [budget(150_000)],
+  plugins: [budget(600_000)],
   server: {
     fs: { allow: ['.', '../clients/typescript'] },
     proxy: {

@@ -1,9 +1,70 @@
-import './style/base.css';
-import './style/shell.css';
-import './style/panels.css';
-import './style/indicators.css';
-import './style/book.css';
-import './style/trade.css';
-import { Page } from './page.ts';
+import './kit/kit.css';
+import './shell/shell.css';
+import './workspace/workspace.css';
+import { PANELS } from './panels.ts';
+import { publish } from './shell/diagnostics.ts';
+import { byId } from './shell/dom.ts';
+import { mountLayouts, mountTools } from './shell/header.ts';
+import { Keyboard } from './shell/keyboard.ts';
+import { followAddress } from './shell/main-symbol.ts';
+import { preference } from './shell/preferences.ts';
+import { configuration, feed, loadServices } from './shell/services.ts';
+import { mountStatus } from './shell/status.ts';
+import { mountSummary } from './shell/summary.ts';
+import { mountTips } from './shell/tips.ts';
+import { flatten, split, tabs } from './workspace/layout.ts';
+import { Layouts, type SavedLayouts } from './workspace/layouts.ts';
+import { isOwnWindow, saveWindowPanel, windowPanel } from './workspace/own-window.ts';
+import type { PanelType } from './workspace/panel.ts';
+import { presetNamed } from './workspace/presets.ts';
+import { Workspace } from './workspace/workspace.ts';
 
-new Page().start();
+const query = new URLSearchParams(location.search);
+
+document.body.classList.toggle('own-window', isOwnWindow);
+addEventListener('online', () => feed.link.retryNow());
+document.addEventListener('visibilitychange', () => document.hidden || feed.link.retryNow());
+publish(() => ({
+  ...feed.link.counters,
+  connection: feed.link.health.phase,
+  view: feed.view,
+  panels: offeredPanels().map(({ id }) => id),
+}));
+mountStatus(byId('status'));
+void loadServices().then(start);
+
+function start(): void {
+  followAddress();
+  mountSummary(byId('summary'));
+
+  const workspace = new Workspace(byId('workspace'), offeredPanels());
+  const named = query.get('panels') ?? query.get('panel');
+  const layouts = named === null ? showLayouts(workspace) : showPanels(workspace, named);
+  const keyboard = new Keyboard(workspace, layouts);
+  mountTools(byId('tools'), workspace, () => keyboard.showHelp());
+}
+
+function offeredPanels(): readonly PanelType[] {
+  return PANELS.filter(({ needs }) => needs === undefined || configuration.value[needs]);
+}
+
+function showLayouts(workspace: Workspace): Layouts {
+  const saved = preference<SavedLayouts>('layouts', {});
+  const layouts = new Layouts(workspace, saved, configuration.value.trading ? 'Trade' : 'Watch');
+  mountTips(byId('tips'), configuration.value);
+  layouts.start(presetNamed(query.get('layout')));
+  mountLayouts(byId('layouts'), layouts);
+  return layouts;
+}
+
+/** Shows the panels that the address names side by side. They are no part of a saved layout. */
+function showPanels(workspace: Workspace, named: string): undefined {
+  const own = windowPanel();
+  if (own === null) {
+    const layout = split(1, ...named.split(',').map((type) => tabs(1, type)));
+    workspace.show(workspace.isNarrow.value ? flatten(layout) : layout);
+  } else {
+    workspace.add(own);
+    workspace.changes.on(() => saveWindowPanel(workspace.panels[0]?.saved ?? own));
+  }
+}

@@ -1,58 +1,98 @@
-import { byId } from './dom.ts';
+import { html } from 'lit';
+import { openDialog } from '../kit/dialog.ts';
+import { isKey, keyLabel } from '../kit/key-name.ts';
+import { nextTheme } from '../kit/theme.ts';
+import { workspaceCommands } from '../workspace/commands.ts';
+import type { Layouts } from '../workspace/layouts.ts';
+import type { Hotkey } from '../workspace/panel.ts';
+import { PRESETS } from '../workspace/presets.ts';
+import type { Workspace } from '../workspace/workspace.ts';
 
-export interface KeyboardListener {
-  search(): void;
-  theme(): void;
-  stepPeriod(step: 1 | -1): void;
-  book(): void;
-  order(): void;
-}
+const TEXT_FIELDS = 'input:not([type=checkbox], [type=radio], [type=range]), select, textarea';
 
-/** Keyboard shortcuts of the page. They are off while the user types. */
+/** The keys of the page and of its panels, and the help that lists them. */
 export class Keyboard {
-  private readonly help = byId<HTMLDialogElement>('help');
+  constructor(
+    private readonly workspace: Workspace,
+    private readonly layouts: Layouts | undefined,
+  ) {
+    // Commands of the workspace come before the handlers of a panel, and plain keys after them.
+    document.addEventListener('keydown', (event) => isChord(event) && this.pressed(event), { capture: true });
+    document.addEventListener('keydown', (event) => isChord(event) || this.pressed(event));
+  }
 
-  constructor(private readonly listener: KeyboardListener) {
-    document.addEventListener('keydown', (event) => this.pressed(event));
-    byId('help-open').addEventListener('click', () => this.help.showModal());
-    this.help.addEventListener('click', (event) => {
-      // A click on the backdrop has the dialog as its target. A click inside has a child.
-      if (event.target === this.help) {
-        this.help.close();
-      }
-    });
+  showHelp(): void {
+    const ofPanels = this.workspace.panels.filter(({ hotkeys }) => hotkeys.length > 0);
+    const sections = new Map<string, readonly Hotkey[]>([
+      ['Workspace', this.ofPage()],
+      ...ofPanels.map(({ type, hotkeys }) => [type.title, hotkeys] as const),
+    ]);
+    const entry = ({ key, label }: Hotkey): unknown =>
+      html`<div>
+        <dt>${label}</dt>
+        <dd><kbd>${keyLabel(key)}</kbd></dd>
+      </div>`;
+    void openDialog(
+      'Keys and notices',
+      () =>
+        html` <p tabindex="-1" autofocus>Change is measured from the open of the session. All times are UTC.</p>
+          ${[...sections].map(
+            ([title, keys]) =>
+              html`<h3 class="caption">${title}</h3>
+                <dl class="help-keys">${keys.map(entry)}</dl>`,
+          )}
+          <p class="quiet">
+            Bourse is open source under the Apache License 2.0. Charts are drawn by
+            <a href="https://www.tradingview.com/" rel="noopener noreferrer">TradingView</a> Lightweight Charts™,
+            copyright (c) 2025 TradingView, Inc. See the <a href="./licenses.txt">licenses</a> of all libraries and the
+            <a href="./docs/">API documentation</a>.
+          </p>`,
+    );
+  }
+
+  private ofPage(): readonly Hotkey[] {
+    const presets = Object.keys(PRESETS).map((name, index) => ({
+      key: `Alt+Shift+${index + 1}`,
+      label: `Layout ${name}`,
+      run: () => this.layouts?.choose(name),
+    }));
+    return [
+      { key: '?', label: 'This help', run: () => this.showHelp() },
+      { key: 't', label: 'Next theme', run: nextTheme },
+      ...workspaceCommands(this.workspace),
+      ...presets,
+    ];
   }
 
   private pressed(event: KeyboardEvent): void {
-    const isTyping = event.target instanceof HTMLInputElement || event.target instanceof HTMLSelectElement;
-    if (isTyping || document.querySelector('dialog[open]') !== null || event.ctrlKey || event.metaKey || event.altKey) {
+    if (event.defaultPrevented || belongsToControl(event) || document.querySelector('dialog[open]') !== null) {
       return;
     }
-    switch (event.key) {
-      case '/':
-        event.preventDefault();
-        this.listener.search();
-        break;
-      case '?':
-        this.help.showModal();
-        break;
-      case 't':
-        this.listener.theme();
-        break;
-      case '[':
-        this.listener.stepPeriod(-1);
-        break;
-      case ']':
-        this.listener.stepPeriod(1);
-        break;
-      case 'b':
-        this.listener.book();
-        break;
-      case 'o':
-        event.preventDefault();
-        this.listener.order();
-        break;
-      default:
+    const { active, panels } = this.workspace;
+    // Keys for orders must go to the instrument that the user works with.
+    const linked = panels.filter(({ visible, symbol }) => visible.value && symbol.value === active?.symbol.value);
+    const globals = linked.flatMap(({ hotkeys }) => hotkeys.filter(({ global }) => global));
+    const hotkey = [...(active?.hotkeys ?? []), ...globals, ...this.ofPage()].find(({ key }) => isKey(event, key));
+    if (hotkey !== undefined) {
+      event.preventDefault();
+      event.stopPropagation();
+      // A key that is held down must not send one order after the other.
+      if (!event.repeat || event.key.startsWith('Arrow')) {
+        hotkey.run();
+      }
     }
   }
+}
+
+function isChord({ altKey, ctrlKey }: KeyboardEvent): boolean {
+  return altKey || ctrlKey;
+}
+
+function belongsToControl({ target, key, altKey, ctrlKey }: KeyboardEvent): boolean {
+  const element = target as Element;
+  if (element.matches(TEXT_FIELDS)) {
+    // Some keyboards type brackets and other signs with Alt.
+    return !altKey || ctrlKey || /^[[\]{}|\\@#~]$/.test(key);
+  }
+  return (key === ' ' || key === 'Enter') && element.matches('button, a, input, summary');
 }

@@ -1,19 +1,19 @@
-import type { Health } from '../connection/health.ts';
+import { html, nothing, render } from 'lit';
+import { systemClock } from '../../../clients/typescript/src/bourse.ts';
+import type { FeedStatus } from '../connection/feed.ts';
+import type { Cause } from '../connection/health.ts';
 import { formatClock } from '../format/time.ts';
-import { byId, setText } from './dom.ts';
+import { configuration, feed } from './services.ts';
 
-const LABELS = {
-  connecting: 'Connecting',
-  live: 'Live',
-  stale: 'Stale',
-  lost: 'Lost',
-  recovered: 'Recovered',
+const PHASES = {
+  connecting: ['Connecting', 'quiet'],
+  live: ['Live', 'up'],
+  stale: ['Stale', 'warn'],
+  lost: ['Lost', 'down'],
+  recovered: ['Recovered', 'up'],
 } as const;
 
-/** Time for which the hint about a slow connection stays. */
-const SLOW_HINT_FOR = 4_000;
-
-const CAUSES: Record<Health['cause'], string> = {
+const CAUSES: Record<Cause, string> = {
   none: '',
   'no-ticks': 'There are no new prices. The page shows the last ones.',
   'no-frames': 'The server sends no data. Prices can be old.',
@@ -22,57 +22,38 @@ const CAUSES: Record<Health['cause'], string> = {
   silence: 'The server does not answer.',
 };
 
-/** Shows the state of the connection in the bar at the top, and problems in a banner. */
-export class StatusBar {
-  private slowUntil = 0;
-  private slowFrames = 0;
-  private readonly root = document.documentElement;
-
-  /** Updates the display. `retryIn` is in milliseconds. */
-  show(health: Health, retryIn: number | undefined, now: number): void {
-    if (this.root.dataset['connection'] !== health.phase) {
-      this.root.dataset['connection'] = health.phase;
-      setText(byId('status-text'), LABELS[health.phase]);
-      byId('status-icon').setAttribute('href', `#status-${health.phase}`);
-    }
-    this.showBanner(health, retryIn);
-    if (now >= this.slowUntil) {
-      byId('slow').hidden = true;
-      this.slowFrames = 0;
-    }
-  }
-
-  /** The server left out frames because the page was slow. */
-  slow(skipped: number, now: number): void {
-    this.slowFrames += skipped;
-    this.slowUntil = now + SLOW_HINT_FOR;
-    const updates = `${this.slowFrames} ${this.slowFrames === 1 ? 'update' : 'updates'} skipped`;
-    setText(byId('slow-text'), `Slow connection: ${updates}`);
-    byId('slow').hidden = false;
-  }
-
-  time(serverTime: number): void {
-    setText(byId('clock'), `${formatClock(serverTime)} UTC`);
-  }
-
-  rate(framesPerSecond: number, bytesPerSecond: number): void {
-    const kilobytes = (bytesPerSecond / 1000).toFixed(1);
-    setText(byId('rate'), `${framesPerSecond.toFixed(0)} updates/s · ${kilobytes} kB/s`);
-  }
-
-  private showBanner(health: Health, retryIn: number | undefined): void {
-    const banner = byId('banner');
-    const isWrong = health.phase === 'lost' || health.phase === 'stale';
-    banner.hidden = !isWrong;
-    if (!isWrong) {
-      return;
-    }
-    const again = health.phase === 'stale' ? '' : retryText(retryIn);
-    setText(byId('banner-text'), `${CAUSES[health.cause]}${again}`);
-    byId('retry').hidden = retryIn === undefined;
-  }
+/** The line at the bottom: the connection, notices and the time of the server. */
+export function mountStatus(root: HTMLElement): void {
+  let status: FeedStatus;
+  let sample = { frames: 0, bytes: 0, at: systemClock.now() };
+  let rate = '';
+  feed.status((next) => render(line((status = next), rate), root));
+  setInterval(() => {
+    const { frames, bytes } = feed.link.counters;
+    const at = systemClock.now();
+    const millis = at - sample.at;
+    rate = `${Math.round(((frames - sample.frames) * 1_000) / millis)} updates/s · ${((bytes - sample.bytes) / millis).toFixed(1)} kB/s`;
+    sample = { frames, bytes, at };
+    render(line(status, rate), root);
+  }, 1_000);
 }
 
-function retryText(retryIn: number | undefined): string {
-  return retryIn === undefined ? ' Connecting again…' : ` Trying again in ${Math.max(1, Math.ceil(retryIn / 1000))} s.`;
+function line({ phase, cause, refusal }: FeedStatus, rate: string): unknown {
+  const [label, tone] = PHASES[phase];
+  return html`<span class="status-phase ${tone}" role="status" data-testid="connection">${label}</span>
+    <span class="warn" role="alert" data-testid="banner">${CAUSES[cause] || refusal}</span>
+    ${phase === 'lost' ? retry() : nothing}
+    <b class="warn" data-testid="notice">${configuration.value.notice}</b>
+    <span class="gap"></span>
+    <span class="status-rate number">${rate}</span>
+    <span class="number" data-testid="clock">${feed.time > 0 ? `${formatClock(feed.time)} UTC` : ''}</span>
+    <a class="button ghost" href="./docs/" data-testid="docs">API</a>`;
+}
+
+function retry(): unknown {
+  const seconds = Math.ceil(((feed.link.retryAt ?? 0) - systemClock.now()) / 1_000);
+  return html`<button type="button" class="button" data-testid="retry" @click=${() => feed.link.retryNow()}>
+      Try now
+    </button>
+    <span>${seconds > 0 ? `Trying again in ${seconds} s.` : 'Connecting again…'}</span>`;
 }

@@ -3,190 +3,129 @@ import { formatClock } from '../format/time.ts';
 import { directionOf, humanise, sign } from '../format/word.ts';
 import type { MarketWindow } from '../frame/market.ts';
 import { make, TextCell } from '../shell/dom.ts';
+import { lastPrice } from '../shell/last-price.ts';
+import { companies } from '../shell/services.ts';
+import { COLUMN_IDS, type ColumnId, type Widths } from './columns.ts';
+import type { Ranking } from './ranking.ts';
 import type { RowView } from './virtual-list.ts';
 
-/** Selection and cursor of the watchlist. */
-export interface Selection {
+/** What a row reads from its list. */
+export interface RowContext {
+  readonly ranking: Ranking | undefined;
   readonly chosen: string | undefined;
   readonly cursor: number;
+  readonly widths: Widths;
+  /** Makes a column wide enough for a text. */
+  fit(column: ColumnId, text: string): void;
 }
 
 const NOTHING = '\u2013';
-const RANGE_WIDTH = 44;
 
-/** A row of the watchlist. It writes changed values only. */
+/** A row of the watchlist. It writes changed values only, and has no animation, which would paint every frame. */
 export class MarketRow implements RowView {
-  readonly element: HTMLElement;
+  readonly element = make('div', 'watchlist-row');
 
-  private readonly symbol = cell('symbol');
-  private readonly last = cell('last number');
-  private readonly change = cell('change number');
-  private readonly volume = cell('volume number');
-  private readonly signal = cell('signal');
-  private readonly time = cell('time number');
-  private readonly range: HTMLElement;
-  private readonly marker = make('i', 'marker');
-
-  private id = -1;
-  private version = -1;
-  private decimals = -1;
-  private index = -1;
-  private isChosen = false;
-  private isCursor = false;
-  private isFlashOdd = false;
+  private readonly cells = Object.fromEntries(COLUMN_IDS.map((id) => [id, cell(id)])) as Record<ColumnId, TextCell>;
+  private readonly marker = make('i', '');
+  private widths: Widths = {};
+  private symbol: string | undefined;
+  private stamp = '';
 
   constructor(
-    poolIndex: number,
-    private readonly market: MarketWindow,
-    private readonly selection: Selection,
+    id: string,
+    private readonly list: RowContext,
   ) {
-    this.range = make('div', 'cell range', make('span', 'track', this.marker));
-    this.range.setAttribute('role', 'gridcell');
-    this.element = make('div', 'row');
-    this.element.id = `market-row-${poolIndex}`;
-    this.element.setAttribute('role', 'row');
+    this.element.id = id;
+    this.element.role = 'row';
     this.element.dataset['testid'] = 'market-row';
-    this.element.append(
-      this.symbol.element,
-      this.last.element,
-      this.change.element,
-      this.volume.element,
-      this.range,
-      this.signal.element,
-      this.time.element,
-    );
+    this.cells.range.element.append(make('span', '', this.marker));
   }
 
   bind(index: number): void {
-    const place = this.market.placeAt(index);
-    if (index !== this.index) {
-      this.index = index;
-      this.element.setAttribute('aria-rowindex', String(index + 2));
+    const { ranking, chosen, cursor, widths } = this.list;
+    const symbol = ranking?.symbolAt(index) ?? '';
+    if (widths !== this.widths) {
+      this.widths = widths;
+      this.symbol = undefined;
+      this.element.replaceChildren(...COLUMN_IDS.filter((id) => id in widths).map((id) => this.cells[id].element));
     }
-    if (place < 0) {
-      this.showPending();
-    } else {
-      this.showInstrument(place);
+    const place = ranking?.values.placeOf(symbol) ?? -1;
+    const hasValues = ranking !== undefined && (ranking.values.columns.version[place] ?? 0) > 0;
+    if (symbol !== this.symbol) {
+      this.showInstrument(symbol, hasValues);
     }
-    this.showSelection(index, place);
+    if (hasValues) {
+      this.showValues(ranking.values, place);
+    }
+    setAttribute(this.element, 'aria-rowindex', String(index + 2));
+    setAttribute(this.element, 'aria-selected', String(symbol === chosen));
+    this.element.classList.toggle('cursor', index === cursor);
   }
 
-  private showPending(): void {
-    if (this.id !== -1 || this.version !== 0) {
-      this.id = -1;
-      this.version = 0;
-      this.element.classList.add('pending');
-      delete this.element.dataset['symbol'];
-      this.clear('');
-      this.symbol.set('');
+  private showInstrument(symbol: string, hasValues: boolean): void {
+    const company = companies.value.get(symbol);
+    this.symbol = symbol;
+    this.stamp = '';
+    this.element.dataset['symbol'] = symbol;
+    this.element.title = company === undefined ? '' : `${company.name} · ${company.sector}`;
+    if (!hasValues) {
+      COLUMN_IDS.forEach((id) => this.put(id, symbol !== '' && id === 'last' ? NOTHING : ''));
     }
+    this.put('symbol', symbol);
+    this.put('name', company?.name ?? '');
+    this.put('sector', company?.sector ?? '');
+    this.list.fit('symbol', symbol);
   }
 
-  private showInstrument(place: number): void {
-    const columns = this.market.columns;
-    const id = columns.id[place] as number;
-    const version = columns.version[place] as number;
-    const isSame = id === this.id;
-    if (isSame && version === this.version && this.market.priceDecimals === this.decimals) {
+  private showValues(market: MarketWindow, place: number): void {
+    const { columns, priceDecimals: most } = market;
+    const at = (column: ArrayLike<number>): number => column[place] as number;
+    const last = lastPrice(market, place);
+    const stamp = `${at(columns.version)} ${last} ${most}`;
+    if (stamp === this.stamp) {
       return;
     }
-    const isUpdate = isSame && this.version > 0 && version !== this.version;
-    const isOther = !isSame;
-    this.id = id;
-    this.version = version;
-    this.decimals = this.market.priceDecimals;
-    if (isOther) {
-      this.element.classList.remove('pending');
-      this.element.dataset['symbol'] = columns.symbol[place] as string;
-      this.symbol.set(columns.symbol[place] as string);
-      this.last.element.className = 'cell last number';
+    this.stamp = stamp;
+    const decimals = at(columns.priceDecimals);
+    const price = most > BRIEF_DECIMALS ? formatBrief(last, decimals) : formatAligned(last, decimals, most);
+    const fraction = (last - at(columns.open)) / Math.abs(at(columns.open));
+    const change = Number.isFinite(fraction) ? formatPercent(fraction) : NOTHING;
+    const volume = at(columns.volume);
+    const signal = columns.signal[place];
+    this.put('last', Number.isNaN(last) ? NOTHING : price);
+    this.put('change', change, wayOf(change));
+    this.put('volume', Number.isNaN(volume) ? NOTHING : formatCompact(volume, at(columns.sizeDecimals)));
+    this.list.fit('last', price);
+    this.list.fit('change', change);
+    if ('time' in this.widths) {
+      this.put('time', formatClock(at(columns.time)));
     }
-    if (version === 0) {
-      this.clear(NOTHING);
-    } else {
-      this.showValues(place, isUpdate);
+    if ('signal' in this.widths) {
+      const text = signal ? `${sign(directionOf(signal))} ${humanise(signal)}` : '';
+      this.put('signal', text, directionOf(signal ?? ''));
+      this.list.fit('signal', text);
     }
-  }
-
-  private showValues(place: number, isUpdate: boolean): void {
-    const columns = this.market.columns;
-    const last = columns.last[place] as number;
-    const open = columns.open[place] as number;
-    const decimals = columns.priceDecimals[place] as number;
-    const text =
-      this.decimals > BRIEF_DECIMALS ? formatBrief(last, decimals) : formatAligned(last, decimals, this.decimals);
-    this.last.set(Number.isNaN(last) ? NOTHING : text);
-    this.showChange(last, open);
-    const volume = columns.volume[place] as number;
-    this.volume.set(Number.isNaN(volume) ? NOTHING : formatCompact(volume, columns.sizeDecimals[place] as number));
-    this.time.set(formatClock(columns.time[place] as number));
-    this.showRange(last, columns.low[place] as number, columns.high[place] as number);
-    this.showSignal(columns.signal[place] as string | null);
-    if (isUpdate) {
-      this.flash(columns.direction[place] as number);
+    if ('range' in this.widths) {
+      const [low, high] = [at(columns.low), at(columns.high)];
+      this.marker.style.width = `${high > low ? Math.round((100 * (last - low)) / (high - low)) : 50}%`;
     }
   }
 
-  private showChange(last: number, open: number): void {
-    const fraction = (last - open) / Math.abs(open);
-    const text = Number.isFinite(fraction) ? formatPercent(fraction) : NOTHING;
-    this.change.set(text);
-    setClass(this.change.element, `cell change number ${wayOf(text)}`);
-  }
-
-  private showRange(last: number, low: number, high: number): void {
-    const part = high > low ? (last - low) / (high - low) : 0.5;
-    this.marker.style.transform = `translateX(${Math.round(part * RANGE_WIDTH)}px)`;
-    this.range.classList.remove('empty');
-  }
-
-  private showSignal(name: string | null): void {
-    const direction = name === null ? 'flat' : directionOf(name);
-    this.signal.set(name === null ? '' : `${sign(direction)} ${humanise(name)}`);
-    setClass(this.signal.element, `cell signal ${name === null ? '' : direction}`);
-  }
-
-  /** Two names of the same animation alternate. A new name restarts it without a layout. */
-  private flash(direction: number): void {
-    this.isFlashOdd = !this.isFlashOdd;
-    const way = direction > 0 ? 'up' : direction < 0 ? 'down' : 'same';
-    setClass(this.last.element, `cell last number flash-${way}-${this.isFlashOdd ? 'a' : 'b'}`);
-  }
-
-  private clear(text: string): void {
-    this.last.set(text);
-    this.last.element.className = 'cell last number';
-    this.change.set(text);
-    this.change.element.className = 'cell change number flat';
-    this.volume.set(text);
-    this.time.set(text);
-    this.signal.set('');
-    this.signal.element.className = 'cell signal';
-    this.range.classList.add('empty');
-  }
-
-  private showSelection(index: number, place: number): void {
-    const isChosen = place >= 0 && this.market.columns.symbol[place] === this.selection.chosen;
-    const isCursor = index === this.selection.cursor;
-    if (isChosen !== this.isChosen) {
-      this.isChosen = isChosen;
-      this.element.setAttribute('aria-selected', String(isChosen));
-    }
-    if (isCursor !== this.isCursor) {
-      this.isCursor = isCursor;
-      this.element.classList.toggle('cursor', isCursor);
-    }
+  private put(id: ColumnId, text: string, tone = ''): void {
+    this.cells[id].set(text);
+    setAttribute(this.cells[id].element, 'class', tone);
   }
 }
 
-function cell(classes: string): TextCell {
-  const element = make('div', `cell ${classes}`);
-  element.setAttribute('role', 'gridcell');
+function cell(id: ColumnId): TextCell {
+  const element = make('div', '');
+  element.role = 'gridcell';
+  element.dataset['column'] = id;
   return new TextCell(element);
 }
 
-function setClass(element: HTMLElement, classes: string): void {
-  if (element.className !== classes) {
-    element.className = classes;
+function setAttribute(element: HTMLElement, name: string, value: string): void {
+  if (element.getAttribute(name) !== value) {
+    element.setAttribute(name, value);
   }
 }

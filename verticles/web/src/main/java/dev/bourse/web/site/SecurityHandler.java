@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * names, which prevents DNS rebinding, and requests from pages of other origins.
  */
 public final class SecurityHandler implements Handler<RoutingContext> {
-    private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; "
+    private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; "
             + "img-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; connect-src 'self'";
 
     private static final AllowedOrigins OWN = new AllowedOrigins(List::of);

@@ -1,0 +1,51 @@
+import { closeOn, onNextFrame } from './schedule.ts';
+import { palette, type Palette } from './theme.ts';
+
+export type Draw = (context: CanvasRenderingContext2D, width: number, height: number, colours: Palette) => void;
+
+/** A sharp canvas that fills its place in a flex column. It draws again for a new size or theme, in CSS pixels. */
+export class Surface {
+  readonly element = document.createElement('div');
+  readonly canvas = document.createElement('canvas');
+  width = 0;
+  height = 0;
+
+  /** Clears and draws in the next animation frame. */
+  readonly invalidate = onNextFrame(() => this.paint());
+
+  constructor(
+    label: string,
+    private readonly draw: Draw,
+    until: AbortSignal,
+  ) {
+    this.element.className = 'surface';
+    this.canvas.role = 'img';
+    this.canvas.ariaLabel = label;
+    this.element.append(this.canvas);
+    const observer = new ResizeObserver(() => {
+      this.width = this.element.clientWidth;
+      this.height = this.element.clientHeight;
+      this.paint();
+    });
+    observer.observe(this.element);
+    closeOn(until, () => observer.disconnect());
+    palette.watch(this.invalidate, until);
+  }
+
+  private paint(): void {
+    const { canvas, width, height } = this;
+    const context = canvas.getContext('2d');
+    if (context === null || width === 0 || height === 0) {
+      return;
+    }
+    const [columns, rows] = [Math.round(width * devicePixelRatio), Math.round(height * devicePixelRatio)];
+    if (canvas.width !== columns || canvas.height !== rows) {
+      canvas.width = columns;
+      canvas.height = rows;
+    }
+    context.reset();
+    context.scale(devicePixelRatio, devicePixelRatio);
+    context.font = palette.value.font;
+    this.draw(context, width, height, palette.value);
+  }
+}

@@ -1,0 +1,65 @@
+/* Sorts, filters and exports the rows of a table. */
+
+export interface Column<Row> {
+  readonly title: string;
+  /** The value for sorting, the filter and CSV. A column of buttons has none. */
+  text?(row: Row): string;
+  /** Content of the cell, if it is not the text. */
+  cell?(row: Row): unknown;
+  /** Aligns to the right, and sorts by value. */
+  readonly numeric?: boolean;
+  /** Long texts break into lines. */
+  readonly wrap?: boolean;
+}
+
+export interface Sorting<Row> {
+  readonly column: Column<Row>;
+  readonly descending: boolean;
+}
+
+const collator = new Intl.Collator('en', { numeric: true });
+
+/** Returns the rows that contain every word of the filter. */
+export function filterRows<Row>(rows: readonly Row[], columns: readonly Column<Row>[], filter: string): readonly Row[] {
+  const words = filter.toLowerCase().match(/\S+/g);
+  if (words === null) {
+    return rows;
+  }
+  return rows.filter((row) => {
+    const line = columns.map((column) => column.text?.(row).toLowerCase()).join(' ');
+    return words.every((word) => line.includes(word));
+  });
+}
+
+/** Equal rows keep their order. In a numeric column, a text that is no number is the smallest value. */
+export function sortRows<Row>(rows: readonly Row[], { column, descending }: Sorting<Row>): readonly Row[] {
+  const keyed = rows.map((row) => {
+    const text = column.text?.(row) ?? '';
+    const value = column.numeric ? Number.parseFloat(plainNumber(text)) : 0;
+    return { row, text, value: Number.isNaN(value) ? -Number.MAX_VALUE : value };
+  });
+  keyed.sort((a, b) => (a.value - b.value || collator.compare(a.text, b.text)) * (descending ? -1 : 1));
+  return keyed.map(({ row }) => row);
+}
+
+/** Returns RFC 4180 text. Numbers lose their separators, and no text can start a formula in a spreadsheet. */
+export function toCsv<Row>(rows: readonly Row[], columns: readonly Column<Row>[]): string {
+  const exported = columns.filter((column) => column.text !== undefined);
+  const head = exported.map(({ title }) => csvText(title));
+  const body = rows.map((row) =>
+    exported.map((column) => {
+      const text = column.text?.(row) ?? '';
+      return column.numeric && /^-?[\d.]+%?$/.test(plainNumber(text)) ? plainNumber(text) : csvText(text);
+    }),
+  );
+  return [head, ...body].map((cells) => `${cells.join()}\r\n`).join('');
+}
+
+function plainNumber(text: string): string {
+  return text.replace('\u2212', '-').replace(/^\+|,/g, '');
+}
+
+function csvText(text: string): string {
+  const inert = /^[=+\-@\t\r]/.test(text) ? `'${text}` : text;
+  return /[",\r\n]/.test(inert) ? `"${inert.replaceAll('"', '""')}"` : inert;
+}

@@ -1,0 +1,29 @@
+import { html, render } from 'lit';
+import { iconButton } from './controls.ts';
+
+const MOST_TOASTS = 4;
+/** Milliseconds for which a message stays. */
+const SHOWN_FOR = { info: 5_000, success: 5_000, warning: 10_000, error: 15_000 };
+
+// Screen readers announce only additions to a region that already exists.
+const region = document.body.appendChild(document.createElement('section'));
+region.className = 'toasts';
+region.ariaLabel = 'Notifications';
+region.ariaLive = 'polite';
+
+/** Shows a short message in a corner of the page. */
+export function toast(text: string, tone: keyof typeof SHOWN_FOR = 'info'): void {
+  const message = document.createElement('div');
+  message.className = 'toast';
+  message.dataset['tone'] = tone;
+  render(
+    html`<p data-testid="toast">${text}</p>
+      ${iconButton('close', 'Dismiss', () => message.remove())}`,
+    message,
+  );
+  region.append(message);
+  if (region.childElementCount > MOST_TOASTS) {
+    region.firstElementChild?.remove();
+  }
+  setTimeout(() => message.remove(), SHOWN_FOR[tone]);
+}

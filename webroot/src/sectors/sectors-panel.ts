@@ -1,0 +1,160 @@
+import { html, render } from 'lit';
+import { formatPercent, scale } from '../format/number.ts';
+import type { MarketWindow } from '../frame/market.ts';
+import { MOST_ROWS } from '../frame/wire.ts';
+import { Surface } from '../kit/canvas.ts';
+import { segments } from '../kit/controls.ts';
+import { holding } from '../kit/hold.ts';
+import { closeOn, poll } from '../kit/schedule.ts';
+import { translucent, type Palette } from '../kit/theme.ts';
+import { make, setText } from '../shell/dom.ts';
+import { lastPrice } from '../shell/last-price.ts';
+import { companies, feed, showFeedStatus } from '../shell/services.ts';
+import { moveCursor } from '../watchlist/geometry.ts';
+import type { Panel } from '../workspace/panel.ts';
+import { arrange, type SectorMap, type Stock } from './sector-map.ts';
+import { tileAt, type Tile } from './treemap.ts';
+import './sectors.css';
+
+const COLOUR_EVERY = 1_000;
+const ARRANGE_EVERY = 30_000;
+/** The change with the strongest colour. */
+const FULL_CHANGE = 0.03;
+const AREAS = ['Turnover', 'Equal'] as const;
+const HINT = 'Colour shows the change since the open.';
+
+/** The most traded instruments by sector. Tiles are rearranged rarely, and never under the pointer. */
+export function mount(panel: Panel): void {
+  const area = panel.setting<(typeof AREAS)[number]>('area', 'Turnover');
+  const toolbar = make('div', 'toolbar');
+  const readout = make('p', 'sectors-readout number', HINT);
+  const surface = new Surface('Market by sector', draw, panel.closed);
+  const isHeld = holding(surface.element);
+  let stocks = new Map<string, Stock>();
+  let map: SectorMap = { titles: [], tiles: [] };
+  let arranged = { shape: '', at: 0 };
+  let pointed: Tile<Stock> | undefined;
+
+  function draw(context: CanvasRenderingContext2D, width: number, height: number, colours: Palette): void {
+    const shape = [width, height, area.value, stocks.size > 0, companies.value.size].join();
+    const isDue = feed.time - arranged.at > ARRANGE_EVERY || stocks.size > 1.1 * map.tiles.length;
+    if (shape !== arranged.shape || (isDue && !isHeld.value)) {
+      const weighed = [...stocks.values()].map((stock) => (area.value === 'Equal' ? { ...stock, weight: 1 } : stock));
+      map = arrange(weighed, width, height);
+      arranged = { shape, at: feed.time };
+    }
+    context.textBaseline = 'middle';
+    context.fillStyle = colours.quiet;
+    map.titles.forEach(
+      ({ item, x, y, width: room }) => fits(context, item, room) && context.fillText(item, x + 3, y + 10),
+    );
+    context.textAlign = 'center';
+    context.font = `500 10px ${colours.fontFamily}`;
+    for (const tile of map.tiles) {
+      const isMarked = tile === pointed || tile.item.symbol === panel.symbol.value;
+      drawTile(context, tile, stocks.get(tile.item.symbol) ?? tile.item, isMarked, colours);
+    }
+  }
+
+  function point(tile: Tile<Stock> | undefined): void {
+    if (tile !== pointed) {
+      pointed = tile;
+      setText(readout, tile === undefined ? HINT : describe(stocks.get(tile.item.symbol) ?? tile.item));
+      surface.invalidate();
+    }
+  }
+
+  function take(market: MarketWindow): void {
+    stocks = new Map(stocksOf(market).map((stock) => [stock.symbol, stock]));
+    panel.status(stocks.size > 0 ? 'ready' : 'empty');
+    surface.invalidate();
+  }
+
+  const choose = (tile: Tile<Stock> | undefined): void => tile && panel.select(tile.item.symbol);
+  const { element } = surface;
+  Object.assign(element, { tabIndex: 0, role: 'application', ariaLabel: 'Market map. Arrows move, Enter selects.' });
+  element.classList.add('sectors-map');
+  element.dataset['autofocus'] = '';
+  element.addEventListener('pointermove', ({ offsetX, offsetY }) => point(tileAt(map.tiles, offsetX, offsetY)));
+  element.addEventListener('pointerleave', () => point(undefined));
+  element.addEventListener('click', ({ offsetX, offsetY }) => choose(tileAt(map.tiles, offsetX, offsetY)));
+  element.addEventListener('keydown', ({ key }) => {
+    const vertical = key.replace('Right', 'Down').replace('Left', 'Up');
+    const target = moveCursor(
+      vertical,
+      map.tiles.findIndex((tile) => tile === pointed),
+      map.tiles.length,
+      10,
+    );
+    return key === 'Enter' ? choose(pointed) : target !== undefined && point(map.tiles[target]);
+  });
+  readout.ariaLive = 'polite';
+  panel.root.append(toolbar, element, readout);
+  area.watch((value) => {
+    render(
+      html`<span class="quiet">Area</span
+        >${segments({ label: 'Area', options: AREAS, value, change: (next) => area.set(next) })}
+        <span class="gap"></span><small class="quiet">−3%</small><i class="sectors-scale"></i
+        ><small class="quiet">+3%</small>`,
+      toolbar,
+    );
+    surface.invalidate();
+  });
+  panel.status('loading');
+  panel.whileVisible((until) => {
+    const query = { search: '', sort: 'volume', descending: true, offset: 0, limit: MOST_ROWS } as const;
+    const rows = feed.rows(query, (market) => stocks.size === 0 && take(market));
+    closeOn(until, rows);
+    poll(COLOUR_EVERY, () => (rows.market.count > 0 ? take(rows.market) : undefined), until);
+    panel.symbol.watch(surface.invalidate, until);
+    showFeedStatus(panel, until);
+  });
+}
+
+function stocksOf(market: MarketWindow): readonly Stock[] {
+  const { columns, count } = market;
+  return columns.symbol.slice(0, count).flatMap((symbol, place) => {
+    const at = (column: ArrayLike<number>): number => column[place] as number;
+    const last = lastPrice(market, place);
+    const change = (last - at(columns.open)) / Math.abs(at(columns.open));
+    const weight = Math.abs(last * at(columns.volume)) / scale(at(columns.priceDecimals) + at(columns.sizeDecimals));
+    const sector = companies.value.get(symbol)?.sector ?? 'Other';
+    return at(columns.version) > 0 && Number.isFinite(change) ? [{ symbol, sector, weight, change }] : [];
+  });
+}
+
+function describe({ symbol, sector, change }: Stock): string {
+  return [symbol, companies.value.get(symbol)?.name, sector, formatPercent(change)].filter(Boolean).join(' · ');
+}
+
+function drawTile(
+  context: CanvasRenderingContext2D,
+  { x, y, width, height }: Tile<Stock>,
+  { symbol, change }: Stock,
+  isMarked: boolean,
+  colours: Palette,
+): void {
+  const strength = Math.min(1, Math.abs(change) / FULL_CHANGE);
+  const [left, top] = [Math.round(x), Math.round(y)];
+  const box = [left, top, Math.round(x + width) - left - 1, Math.round(y + height) - top - 1] as const;
+  context.fillStyle = translucent(
+    change > 0 ? colours.up : change < 0 ? colours.down : colours.quiet,
+    0.1 + 0.45 * strength,
+  );
+  context.fillRect(...box);
+  context.fillStyle = context.strokeStyle = colours.text;
+  if (isMarked) {
+    context.strokeRect(left + 0.5, top + 0.5, box[2] - 1, box[3] - 1);
+  }
+  if (height > 14 && fits(context, symbol, width)) {
+    const percent = formatPercent(change);
+    const lines = height > 28 && fits(context, percent, width) ? [symbol, percent] : [symbol];
+    lines.forEach((line, row) =>
+      context.fillText(line, x + width / 2, y + height / 2 + 12 * row - 6 * (lines.length - 1)),
+    );
+  }
+}
+
+function fits(context: CanvasRenderingContext2D, text: string, width: number): boolean {
+  return context.measureText(text).width + 3 <= width;
+}

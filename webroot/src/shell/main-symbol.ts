@@ -1,0 +1,72 @@
+import { Problem } from '../../../clients/typescript/src/bourse.ts';
+import { closeOn } from '../kit/schedule.ts';
+import { toast } from '../kit/toast.ts';
+import { during } from '../kit/value.ts';
+import { server } from '../rest.ts';
+import { mainGroup } from '../workspace/links.ts';
+import { parseAddress } from './address.ts';
+import { configuration, feed } from './services.ts';
+
+/** Keeps the instrument of the first link colour, the address and the title of the page in step. */
+export function followAddress(): void {
+  addEventListener('hashchange', () => void readAddress());
+  void readAddress();
+  during(mainGroup.symbol, (symbol, until) => {
+    if (symbol !== undefined) {
+      writeAddress(symbol);
+      closeOn(
+        until,
+        feed.status(({ phase }) => {
+          document.title = `${phase === 'lost' || phase === 'stale' ? `(${phase}) ` : ''}${symbol} · Bourse`;
+        }),
+      );
+    }
+  });
+}
+
+function writeAddress(symbol: string): void {
+  history.replaceState(null, '', location.hash.replace(/^[^/]*/, `#${encodeURIComponent(symbol)}`));
+}
+
+/** An unknown symbol never reaches the panels, so the user gets one message. */
+async function readAddress(): Promise<void> {
+  const { symbol } = parseAddress(location.hash);
+  if (symbol !== undefined) {
+    for (const spelling of new Set([symbol, symbol.toUpperCase()])) {
+      if (await exists(spelling)) {
+        return mainGroup.send({ symbol: spelling });
+      }
+    }
+    toast(`No instrument has the symbol ${symbol}.`, 'warning');
+  }
+  if (mainGroup.symbol.value === undefined) {
+    selectFirst();
+  } else {
+    writeAddress(mainGroup.symbol.value);
+  }
+}
+
+/** The analysis knows a listed instrument only after its first trade. If the server fails, the symbol is accepted. */
+async function exists(symbol: string): Promise<boolean> {
+  const name = encodeURIComponent(symbol);
+  const answers = (path: string): Promise<boolean> =>
+    server.call('GET', path).then(
+      () => true,
+      (error: unknown) => !(error instanceof Problem && [400, 404].includes(error.status)),
+    );
+  return (
+    (await answers(`v1/analysis/states/${name}`)) ||
+    (configuration.value.orderBooks && answers(`v1/marketdata/trades?limit=1&symbol=${name}`))
+  );
+}
+
+function selectFirst(): void {
+  const { symbol } = mainGroup;
+  symbol.set((configuration.value as { featured?: string }).featured);
+  const first = feed.rows({ search: '', sort: 'symbol', descending: false, offset: 0, limit: 1 }, (market) => {
+    if (market.count > 0) {
+      symbol.set(symbol.value ?? market.columns.symbol[0]);
+      first.close();
+    }
+  });
+}

@@ -1,0 +1,44 @@
+import { html, nothing, render } from 'lit';
+import { formatPercent, formatScaled, wayOf } from '../format/number.ts';
+import type { Summary } from '../frame/wire.ts';
+import { mainGroup } from '../workspace/links.ts';
+import { configuration, feed } from './services.ts';
+
+const SIMULATED = 'Programs trade invented companies on a real matching engine. No real money is involved.';
+
+/** The market at a glance, in the header. */
+export function mountSummary(root: HTMLElement): void {
+  render(figures({}), root);
+  // Best and worst are buttons, so they must not change under the pointer.
+  feed.summary((summary) => root.querySelector('button:hover') ?? render(figures(summary), root));
+}
+
+function figures({ tradesPerSecond, index, best, worst }: Partial<Summary>): unknown {
+  const simulated = html`<p class="summary-figure" title=${SIMULATED}>
+    <small>Exchange</small><b class="warn">Simulated</b>
+  </p>`;
+  return html`${(configuration.value as { simulated?: boolean }).simulated ? simulated : nothing}
+    <p class="summary-figure">
+      <small>Trades/s</small><span class="number">${tradesPerSecond?.toLocaleString('en-US') ?? '–'}</span>
+    </p>
+    <p class="summary-figure wide">
+      <small>Index</small
+      ><span class="number">${index ? html`${formatScaled(index.level, 2)} ${change(index)}` : '–'}</span>
+    </p>
+    ${mover('Best', best)} ${mover('Worst', worst)}`;
+}
+
+function mover(label: string, stock: Summary['best']): unknown {
+  return html`<button
+    type="button"
+    class="summary-figure wide"
+    @click=${() => stock && mainGroup.send({ symbol: stock.symbol })}
+  >
+    <small>${label}</small><span>${stock ? html`${stock.symbol} ${change(stock)}` : '–'}</span>
+  </button>`;
+}
+
+function change({ change: basisPoints }: { readonly change: number }): unknown {
+  const text = formatPercent(basisPoints / 10_000);
+  return html`<span class="number ${wayOf(text)}">${text}</span>`;
+}

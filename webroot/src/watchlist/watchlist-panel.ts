@@ -1,0 +1,244 @@
+import { html, nothing, render } from 'lit';
+import { live } from 'lit/directives/live.js';
+import { LONGEST_SEARCH, MOST_ROWS, type RowQuery } from '../frame/wire.ts';
+import { holding } from '../kit/hold.ts';
+import { closeOn } from '../kit/schedule.ts';
+import { during, Value } from '../kit/value.ts';
+import { make } from '../shell/dom.ts';
+import { companies, feed, showFeedStatus } from '../shell/services.ts';
+import type { Panel } from '../workspace/panel.ts';
+import type { ColumnId, Widths } from './columns.ts';
+import { covers, moveCursor, windowFor, type Span } from './geometry.ts';
+import { Head, type SortOrder } from './head.ts';
+import { Ranking } from './ranking.ts';
+import { MarketRow, type RowContext } from './row.ts';
+import { VirtualList } from './virtual-list.ts';
+import './watchlist.css';
+
+/** Time after the last scroll event until the requested window shrinks to the visible rows. */
+const SETTLED_AFTER = 200;
+const FIRST_SCREEN: Span = { first: 0, count: 40 };
+
+export function mount(panel: Panel): void {
+  new Watchlist(panel).start();
+}
+
+/** All instruments, with search, sorting and keyboard control. The server sends only the rows on the screen. */
+class Watchlist implements RowContext {
+  ranking: Ranking | undefined;
+  cursor = 0;
+
+  private readonly toolbar = make('div', 'toolbar watchlist-tools');
+  private readonly body = make('div', 'watchlist-rows');
+  private readonly grid = make('div', 'scroll watchlist-grid');
+  private readonly isHeld = holding(this.grid);
+  private readonly search = new Value('');
+  private readonly order: Value<SortOrder>;
+  private readonly head: Head;
+  private readonly list: VirtualList;
+  private requested = FIRST_SCREEN;
+  private direction: -1 | 0 | 1 = 0;
+  private lastTop = 0;
+  private settleTimer: ReturnType<typeof setTimeout> | undefined;
+  /** The user pressed Enter in the search, and the answer has not arrived. */
+  private isMatchWanted = false;
+
+  constructor(private readonly panel: Panel) {
+    this.order = panel.setting<SortOrder>('order', { sort: 'symbol', descending: false });
+    this.head = new Head(this.grid, this.order, () => this.list.refresh());
+    Object.assign(this.grid, { role: 'grid', ariaLabel: 'Watchlist', tabIndex: 0 });
+    this.body.role = 'rowgroup';
+    this.grid.append(this.head.element, this.body);
+    panel.root.append(this.toolbar, this.grid);
+    const makeRow = (slot: number): MarketRow => new MarketRow(`${panel.id}-row-${slot}`, this);
+    this.list = new VirtualList(this.grid, this.body, makeRow, () => this.ranking && this.moved(), this.head.element);
+  }
+
+  get chosen(): string | undefined {
+    return this.panel.symbol.value;
+  }
+
+  get widths(): Widths {
+    return this.head.widths;
+  }
+
+  fit(column: ColumnId, text: string): void {
+    this.head.fit(column, text);
+  }
+
+  start(): void {
+    this.panel.status('loading');
+    this.grid.addEventListener('keydown', (event) => this.pressed(event));
+    this.body.addEventListener('click', ({ target }) => this.chooseAt(this.list.indexOf(target)));
+    this.search.watch(() => this.rewind());
+    this.order.watch(() => this.rewind());
+    companies.watch(
+      (all) =>
+        all.forEach(({ name, sector }) => {
+          this.fit('name', name);
+          this.fit('sector', sector);
+        }),
+      this.panel.closed,
+    );
+    this.panel.whileVisible((hidden) => {
+      showFeedStatus(this.panel, hidden);
+      this.list.scrollTo(this.lastTop);
+      during(
+        this.order,
+        (_, replaced) => during(this.search, (text, until) => this.follow(text.trim(), until), replaced),
+        hidden,
+      );
+      this.isHeld.watch(() => this.update(), hidden);
+      this.panel.symbol.watch(() => this.update(), hidden);
+    });
+  }
+
+  private rewind(): void {
+    this.cursor = this.lastTop = 0;
+    this.isMatchWanted = false;
+    this.requested = FIRST_SCREEN;
+    this.list.scrollTo(0);
+  }
+
+  /** Follows the symbols that contain the text. If there are none, it follows the companies and sectors that do. */
+  private follow(search: string, until: AbortSignal): void {
+    const open = (query: RowQuery, changed: () => void): void => {
+      this.ranking?.close();
+      this.ranking = new Ranking(feed, query, changed);
+      closeOn(until, this.ranking);
+    };
+    open({ search, ...this.order.value, offset: this.requested.first, limit: this.requested.count }, () => {
+      const symbols = search !== '' && this.ranking?.total === 0 ? companiesWith(search) : [];
+      return symbols.length > 0 ? open({ symbols }, () => this.update()) : this.update();
+    });
+    this.showTools();
+  }
+
+  private update(): void {
+    const { ranking, list } = this;
+    if (ranking?.isLoaded !== true) {
+      return;
+    }
+    list.setTotal(ranking.total);
+    this.grid.ariaRowCount = String(ranking.total + 1);
+    if (this.isHeld.value && this.order.value.sort !== 'symbol') {
+      ranking.hold(list.updateVisible());
+    } else {
+      ranking.release();
+    }
+    if (ranking.total > 0) {
+      this.panel.status('ready');
+    } else {
+      this.panel.status('empty', this.search.value === '' ? 'No instrument has traded yet.' : 'No instrument matches.');
+    }
+    list.refresh();
+    this.showTools();
+    if (this.isMatchWanted) {
+      this.chooseMatch(ranking);
+    }
+  }
+
+  private showTools(): void {
+    const waiting = this.ranking?.waiting(this.list.visible) ?? 0;
+    const total = this.ranking?.isLoaded ? this.ranking.total.toLocaleString('en-US') : '';
+    render(
+      html`<input
+          type="search"
+          maxlength=${LONGEST_SEARCH}
+          placeholder="Search  /"
+          aria-label="Search instruments"
+          autocomplete="off"
+          spellcheck="false"
+          data-autofocus
+          data-testid="search"
+          .value=${live(this.search.value)}
+          @input=${(event: Event) => this.search.set((event.target as HTMLInputElement).value)}
+          @keydown=${(event: KeyboardEvent) => this.pressedInSearch(event)}
+        />
+        ${waiting > 0 ? html`<span class="badge" data-testid="waiting">${waiting} new</span>` : nothing}
+        <small class="quiet number" role="status" data-testid="count"
+          >${total && `${total} ${this.search.value === '' ? 'instruments' : 'found'}`}</small
+        >`,
+      this.toolbar,
+    );
+  }
+
+  private moved(): void {
+    const top = this.list.scrollTop;
+    if (top !== this.lastTop && this.list.height > 0) {
+      this.direction = top > this.lastTop ? 1 : -1;
+      this.lastTop = top;
+      clearTimeout(this.settleTimer);
+      this.settleTimer = setTimeout(() => {
+        this.direction = 0;
+        this.moved();
+      }, SETTLED_AFTER);
+    }
+    const visible = this.list.updateVisible();
+    const total = this.ranking?.total ?? 0;
+    if (total > 0 && visible.count > 0 && (this.direction === 0 || !covers(this.requested, visible))) {
+      this.requested = windowFor(visible, total, this.direction);
+      this.ranking?.request(this.requested);
+    }
+  }
+
+  private pressedInSearch(event: KeyboardEvent): void {
+    if (event.key === 'Enter') {
+      this.isMatchWanted = this.search.value !== '';
+      this.update();
+    } else if (event.key === 'Escape') {
+      this.search.set('');
+      this.grid.focus();
+    } else if (event.key === 'ArrowDown') {
+      event.preventDefault();
+      this.grid.focus();
+    }
+  }
+
+  /** Selects the instrument with exactly this symbol, or else the first match, and shows all instruments again. */
+  private chooseMatch(ranking: Ranking): void {
+    const exact = this.search.value.trim().toUpperCase();
+    const symbol = ranking.values.placeOf(exact) >= 0 ? exact : ranking.symbolAt(0);
+    this.isMatchWanted = false;
+    if (symbol !== undefined) {
+      this.search.set('');
+      this.grid.focus();
+      this.panel.select(symbol);
+    }
+  }
+
+  private pressed(event: KeyboardEvent): void {
+    if (event.target !== this.grid || event.ctrlKey || event.metaKey || event.altKey) {
+      return;
+    }
+    const page = Math.floor(this.list.height / this.list.rowHeight);
+    const target = moveCursor(event.key, this.cursor, this.ranking?.total ?? 0, page);
+    if (event.key === 'Enter') {
+      this.chooseAt(this.cursor);
+    } else if (target !== undefined) {
+      event.preventDefault();
+      this.cursor = target;
+      this.list.reveal(target);
+      this.list.refresh();
+      requestAnimationFrame(() =>
+        this.grid.setAttribute('aria-activedescendant', this.list.elementAt(target)?.id ?? ''),
+      );
+    }
+  }
+
+  /** Selects what the row shows, which can be a frame older than the ranking. */
+  private chooseAt(index: number): void {
+    const symbol = this.list.elementAt(index)?.dataset['symbol'];
+    if (index >= 0 && symbol) {
+      this.cursor = index;
+      this.panel.select(symbol);
+    }
+  }
+}
+
+function companiesWith(text: string): readonly string[] {
+  return [...companies.value.values()]
+    .filter(({ name, sector }) => `${name} ${sector}`.toLowerCase().includes(text.toLowerCase()))
+    .slice(0, MOST_ROWS)
+    .map(({ symbol }) => symbol);
+}

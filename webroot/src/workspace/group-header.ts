@@ -1,0 +1,85 @@
+import type { DockviewGroupPanel, IHeaderActionsRenderer, ITabRenderer, IWatermarkRenderer } from 'dockview';
+import { html, nothing, render } from 'lit';
+import { iconButton } from '../kit/controls.ts';
+import { openMenu } from '../kit/menu.ts';
+import { onNextFrame } from '../kit/schedule.ts';
+import { make } from '../shell/dom.ts';
+import { moveCommands, panelCommands } from './commands.ts';
+import { LINKS, type Link } from './layout.ts';
+import type { OpenPanel } from './open-panel.ts';
+import type { Workspace } from './workspace.ts';
+
+const LINK_NAMES: Record<Link, string> = {
+  blue: '1 Blue',
+  yellow: '2 Yellow',
+  purple: '3 Purple',
+  pink: '4 Pink',
+  none: 'Not linked',
+};
+
+export function panelTab(panel: OpenPanel): ITabRenderer {
+  const element = make('span', 'dock-tab', panel.type.title);
+  return {
+    element,
+    init: ({ api }) => element.addEventListener('auxclick', ({ button }) => button === 1 && api.close()),
+  };
+}
+
+export function emptyWorkspace(): IWatermarkRenderer {
+  return {
+    element: make('p', 'nothing', 'This layout is empty. Add a panel with + at the top.'),
+    init: () => undefined,
+  };
+}
+
+/** The buttons beside the tabs. They apply to the panel in front. */
+export function groupActions(workspace: Workspace, group: DockviewGroupPanel): IHeaderActionsRenderer {
+  const element = make('div', 'dock-actions');
+  const life = new AbortController();
+  const update = onNextFrame(() => {
+    if (!life.signal.aborted && group.activePanel !== undefined) {
+      render(actions(workspace, group, workspace.panel(group.activePanel.id)), element);
+    }
+  });
+  element.addEventListener('click', () => group.api.setActive(), { capture: true });
+  workspace.changes.on(update, life.signal);
+  return { element, init: update, dispose: () => life.abort() };
+}
+
+function actions(workspace: Workspace, group: DockviewGroupPanel, panel: OpenPanel): unknown {
+  const showMenu = (event: Event): void =>
+    openMenu(event, {
+      [panel.type.title]: panelCommands(workspace),
+      Dock: workspace.isNarrow.value ? [] : moveCommands(workspace),
+      Tabs: group.panels
+        .filter((other) => other.id !== panel.id)
+        .map(({ title = '', api }) => ({ label: title, run: () => api.setActive() })),
+    });
+  return [
+    panel.type.linked ? linkButton(panel) : nothing,
+    group.api.isMaximized() ? iconButton('restore', 'Restore', () => workspace.toggleMaximised()) : nothing,
+    iconButton('more', `Menu of ${panel.type.title}`, showMenu),
+  ];
+}
+
+function linkButton({ link, symbol }: OpenPanel): unknown {
+  const showMenu = (event: Event): void =>
+    openMenu(event, {
+      'Share the instrument with': [...LINKS, 'none' as const].map((name) => ({
+        label: LINK_NAMES[name],
+        checked: name === link.value,
+        run: () => link.set(name),
+      })),
+    });
+  const name = LINK_NAMES[link.value];
+  return html`<button
+    type="button"
+    class="button ghost dock-link"
+    title="Link: ${name}"
+    aria-haspopup="menu"
+    data-testid="link"
+    @click=${showMenu}
+  >
+    <span>${symbol.value}</span><i data-link=${link.value}>${link.value === 'none' ? '–' : name[0]}</i>
+  </button>`;
+}

@@ -1,0 +1,43 @@
+import { newClientId } from '../client-id.ts';
+import { Emitter, Value } from '../kit/value.ts';
+import { LINKS, type Link } from './layout.ts';
+import type { PickedPrice } from './panel.ts';
+
+type Message = { readonly symbol: string } | { readonly price: PickedPrice };
+
+/** The instrument and the picked prices that panels of one colour share, also with their own windows. */
+export class LinkGroup {
+  readonly symbol = new Value<string | undefined>(undefined);
+  readonly picked = new Emitter<PickedPrice>();
+
+  constructor(private readonly windows?: BroadcastChannel) {
+    windows?.addEventListener('message', ({ data }) => this.receive(data as Message));
+  }
+
+  send(message: Message): void {
+    this.receive(message);
+    this.windows?.postMessage(message);
+  }
+
+  private receive(message: Message): void {
+    if ('symbol' in message) {
+      this.symbol.set(message.symbol);
+    } else {
+      this.picked.emit(message.price);
+    }
+  }
+}
+
+/** Names this tab and the windows that it has opened, and survives a reload. Other tabs have their own instruments. */
+export const family = new URLSearchParams(location.search).get('window') ?? (window.name ||= newClientId());
+
+const groups = new Map<Link, LinkGroup>(
+  LINKS.map((link) => [link, new LinkGroup(new BroadcastChannel(`bourse.${family}.${link}`))]),
+);
+
+export function groupOf(link: Link): LinkGroup {
+  return groups.get(link) ?? new LinkGroup();
+}
+
+/** The group of new panels. Its instrument is in the address of the page. */
+export const mainGroup = groupOf('blue');

@@ -1,0 +1,172 @@
+import { during, Emitter, Value } from '../kit/value.ts';
+import { make, setText } from '../shell/dom.ts';
+import type { Link, SavedPanel } from './layout.ts';
+import { groupOf, mainGroup } from './links.ts';
+import type { Hotkey, Panel, PanelStatus, PanelType, PickedPrice } from './panel.ts';
+
+const TEXTS: Record<PanelStatus, string> = {
+  ready: '',
+  loading: 'Loading…',
+  empty: 'Nothing here yet.',
+  error: 'The data is not available.',
+  stale: 'No new data. Values can be old.',
+  disconnected: 'Disconnected. Values can be old.',
+  reconnected: 'Connected again.',
+  halted: 'Trading is halted.',
+  auction: 'Auction: orders are being collected.',
+  conflated: 'Showing the newest values only.',
+};
+const RECONNECTED_FOR = 3_000;
+
+export interface PanelHost {
+  /** Something has changed that is saved with the layout. */
+  changed(): void;
+  selected(panel: OpenPanel): void;
+  picked(panel: OpenPanel): void;
+  open(type: string, link: Link): void;
+}
+
+/** One panel of the workspace. It loads and mounts its code when it first becomes visible. */
+export class OpenPanel implements Panel {
+  private readonly life = new AbortController();
+  private readonly notice = make('p', 'panel-notice');
+  readonly root = make('div', 'panel-body');
+  readonly element = make('div', 'panel-frame', this.root, this.notice);
+  readonly closed = this.life.signal;
+  readonly visible = new Value(false);
+  readonly symbol = new Value<string | undefined>(undefined);
+  readonly picked = new Emitter<PickedPrice>();
+  readonly link: Value<Link>;
+  readonly hotkeys: Hotkey[] = [];
+
+  private readonly settings = new Map<string, Value<unknown>>();
+  private values: Readonly<Record<string, unknown>>;
+  private group = mainGroup;
+  private mounting: Promise<void> | undefined;
+  private own: readonly [PanelStatus, string] = ['loading', TEXTS.loading];
+  private ofConnection: PanelStatus = 'ready';
+  private statusTimer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(
+    readonly id: string,
+    readonly type: PanelType,
+    saved: SavedPanel,
+    private readonly host: PanelHost,
+  ) {
+    this.values = saved.settings ?? {};
+    this.link = new Value(saved.link ?? 'blue');
+    this.symbol.set(saved.symbol);
+    this.element.dataset['panel'] = type.id;
+    this.element.tabIndex = -1;
+    this.notice.role = 'status';
+    this.showStatus();
+    during(this.link, (link, until) => this.join(link, until), this.closed);
+    this.whileVisible(() => void this.mounted());
+  }
+
+  get saved(): SavedPanel {
+    const link = this.link.value;
+    return { type: this.type.id, settings: this.values, ...(link !== 'blue' && { link, symbol: this.symbol.value }) };
+  }
+
+  whileVisible(work: (until: AbortSignal) => void): void {
+    during(this.visible, (isVisible, until) => isVisible && work(until), this.closed);
+  }
+
+  whileShowing(work: (symbol: string, until: AbortSignal) => void): void {
+    this.whileVisible((hidden) => during(this.symbol, (symbol, until) => symbol && work(symbol, until), hidden));
+  }
+
+  select(symbol: string): void {
+    this.group.send({ symbol });
+    this.host.selected(this);
+  }
+
+  pick(price: PickedPrice): void {
+    this.host.picked(this);
+    this.group.send({ price });
+  }
+
+  setting<T>(name: string, initial: T): Value<T> {
+    if (!this.settings.has(name)) {
+      const saved = this.values[name];
+      const fits = saved !== undefined && (initial == null || typeof saved === typeof initial);
+      const setting = new Value<unknown>(fits ? saved : initial);
+      this.settings.set(name, setting);
+      setting.watch((value) => {
+        this.values = { ...this.values, [name]: value === initial ? undefined : value };
+        this.host.changed();
+      });
+    }
+    return this.settings.get(name) as Value<T>;
+  }
+
+  status(status: PanelStatus, text = TEXTS[status]): void {
+    if (status !== this.own[0] || text !== this.own[1]) {
+      this.own = [status, text];
+      this.showStatus();
+      clearTimeout(this.statusTimer);
+      if (status === 'reconnected') {
+        this.statusTimer = setTimeout(() => this.status('ready'), RECONNECTED_FOR);
+      }
+    }
+  }
+
+  connection(status: PanelStatus): void {
+    this.ofConnection = status;
+    this.showStatus();
+  }
+
+  hotkey(hotkey: Hotkey): void {
+    this.hotkeys.push(hotkey);
+  }
+
+  open(type: string): void {
+    this.host.open(type, this.link.value);
+  }
+
+  async focus(): Promise<void> {
+    await this.mounted();
+    this.element.focus();
+    this.root.querySelector<HTMLElement>('[data-autofocus]')?.focus();
+  }
+
+  close(): void {
+    this.visible.set(false);
+    this.life.abort();
+  }
+
+  private join(link: Link, until: AbortSignal): void {
+    const group = (this.group = groupOf(link));
+    // A colour without an instrument takes that of its first panel, or else that of the page.
+    mainGroup.symbol.watch((main) => group.symbol.set(group.symbol.value ?? this.symbol.value ?? main), until);
+    group.symbol.watch((symbol) => {
+      this.symbol.set(symbol);
+      this.host.changed();
+    }, until);
+    group.picked.on((price) => void this.mounting?.then(() => this.picked.emit(price)), until);
+  }
+
+  private mounted(): Promise<void> {
+    return (this.mounting ??= this.mount());
+  }
+
+  private async mount(): Promise<void> {
+    try {
+      const { mount } = await this.type.load();
+      if (!this.closed.aborted) {
+        this.status('ready');
+        mount(this);
+      }
+    } catch (error) {
+      this.status('error', 'This panel could not be loaded. Reload the page.');
+      reportError(error);
+    }
+  }
+
+  private showStatus(): void {
+    const [status, text] = this.ofConnection === 'ready' ? this.own : [this.ofConnection, TEXTS[this.ofConnection]];
+    this.element.dataset['status'] = status;
+    setText(this.notice, text);
+  }
+}

@@ -1,0 +1,80 @@
+import type { Emitter, Readable, Value } from '../kit/value.ts';
+
+/** An entry of the registry in `src/panels.ts`. */
+export interface PanelType {
+  /** Name in addresses and in saved layouts. */
+  readonly id: string;
+  readonly title: string;
+  readonly group: 'Market' | 'Trading' | 'Analysis' | 'Desk' | 'Operator';
+  /** The panel shows or selects one instrument, so it has a link colour. */
+  readonly linked?: boolean;
+  /** A service without which the panel is not offered. */
+  readonly needs?: 'trading' | 'orderBooks';
+  /** A key that opens and focuses the panel. */
+  readonly key?: string;
+  load(): Promise<{ mount(panel: Panel): void }>;
+}
+
+/** A price that the user clicked, as a decimal text. */
+export interface PickedPrice {
+  readonly price: string;
+  readonly side?: 'buy' | 'sell';
+  readonly quantity?: string;
+}
+
+export type PanelStatus =
+  | 'ready'
+  // These three are a note in the middle of the panel.
+  | 'loading'
+  | 'empty'
+  | 'error'
+  // These are a line below the content.
+  | 'stale'
+  | 'disconnected'
+  | 'reconnected'
+  | 'halted'
+  | 'auction'
+  | 'conflated';
+
+export interface Hotkey {
+  /** `KeyboardEvent.key` with modifiers, such as `[`, `Space`, `Shift+B` or `Alt+ArrowUp`. */
+  readonly key: string;
+  /** Text for the list of keys. */
+  readonly label: string;
+  /** The key also works if the panel is visible without the focus. */
+  readonly global?: boolean;
+  run(): void;
+}
+
+/** What the workspace gives to one open panel. */
+export interface Panel {
+  /** Unique on the page. Use it as the prefix of element ids. */
+  readonly id: string;
+  /** A flex column that fills the panel, and a container for `@container` queries. */
+  readonly root: HTMLElement;
+  /** Aborts when the panel is closed. */
+  readonly closed: AbortSignal;
+  readonly visible: Readable<boolean>;
+  /** The instrument of the link colour. It is undefined until the first instrument is known. */
+  readonly symbol: Readable<string | undefined>;
+  /** Prices that were picked in panels of the same colour. */
+  readonly picked: Pick<Emitter<PickedPrice>, 'on'>;
+
+  /** Starts work each time the panel becomes visible. The signal aborts when it is hidden or closed. */
+  whileVisible(work: (until: AbortSignal) => void): void;
+  /** Like `whileVisible`, and starts again for each instrument. */
+  whileShowing(work: (symbol: string, until: AbortSignal) => void): void;
+  /** Selects an instrument in all panels of the same colour. */
+  select(symbol: string): void;
+  pick(price: PickedPrice): void;
+  /** Returns a JSON value that is saved with the layout. */
+  setting<T>(name: string, initial: T): Value<T>;
+  /** Shows a state with a standard or given text, and sets `data-status`. `reconnected` ends by itself. */
+  status(status: PanelStatus, text?: string): void;
+  /** Like `status`, for the state of a connection. It takes precedence unless it is `ready`. */
+  connection(status: PanelStatus): void;
+  /** Adds a key. Keys are off while the user types. */
+  hotkey(hotkey: Hotkey): void;
+  /** Shows and focuses a panel of a type, and opens one if there is none. */
+  open(type: string): void;
+}

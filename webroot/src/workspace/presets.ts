@@ -1,0 +1,40 @@
+import { split, tabs, type Layout } from './layout.ts';
+
+export const PRESETS: Readonly<Record<string, Layout>> = {
+  Watch: split(
+    1,
+    tabs(30, 'watchlist'),
+    split(46, tabs(56, 'chart'), tabs(44, 'sectors')),
+    split(24, tabs(56, 'details', 'alerts'), tabs(44, 'news', 'signals', 'chat')),
+  ),
+  Trade: split(
+    1,
+    split(21, tabs(66, 'watchlist'), tabs(34, 'details', 'news', 'chat')),
+    split(
+      58,
+      split(66, tabs(66, 'chart', 'heatmap', 'depth'), tabs(34, 'book', 'ladder')),
+      tabs(34, 'signals', 'orders', 'positions', 'fills', 'balances', 'alerts', 'reports'),
+    ),
+    split(21, tabs(66, 'ticket'), tabs(34, 'trades')),
+  ),
+  'Order flow': split(
+    1,
+    split(55, tabs(72, 'heatmap'), tabs(28, 'depth', 'orders', 'positions')),
+    tabs(24, 'ladder'),
+    split(21, tabs(72, 'trades', 'ticket'), tabs(28, 'watchlist')),
+  ),
+  Operate: split(
+    1,
+    split(
+      56,
+      tabs(58, 'cluster'),
+      tabs(42, 'instruments', 'users', 'kyc', 'transfers', 'audit', 'configuration', 'reports'),
+    ),
+    split(44, tabs(58, 'latency'), tabs(42, 'queues')),
+  ),
+};
+
+/** Returns the preset with a name as in an address, such as `order-flow`. */
+export function presetNamed(name: string | null): string | undefined {
+  return Object.keys(PRESETS).find((preset) => preset.toLowerCase().replace(' ', '-') === name);
+}
