@@ -1593,6 +1593,33 @@ paths:
                     type: array
                     items: {$ref: '#/components/schemas/Instrument'}
         '400': {$ref: '#/components/responses/Refused'}
+  /v1/analysis/companies:
+    x-group: web
+    get:
+      operationId: companies
+      summary: List the invented companies of a simulated market
+      description: No login needed. Without a simulation, the list is empty.
+      security: []
+      responses:
+        '200':
+          description: The companies
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [companies]
+                additionalProperties: false
+                properties:
+                  companies:
+                    type: array
+                    items:
+                      type: object
+                      required: [symbol, name, sector]
+                      additionalProperties: false
+                      properties:
+                        symbol: {type: string}
+                        name: {type: string}
+                        sector: {type: string}
   /v1/analysis/states/{symbol}:
     x-group: web
     get:
@@ -1634,6 +1661,14 @@ paths:
           in: query
           description: Without period, the length of a candle in seconds, as in the market data
           schema: {type: integer, enum: [60, 300, 3600, 86400, 604800, 2592000]}
+        - name: endTime
+          in: query
+          description: Only candles that start before this time, in microseconds since 1970 UTC
+          schema: {type: integer, minimum: 0, maximum: 9000000000000000}
+        - name: simulated
+          in: query
+          description: In a simulated market, adds invented candles of the time before its first start
+          schema: {type: boolean, default: false}
         - name: limit
           in: query
           description: Maximum number of candles
@@ -3416,6 +3451,7 @@ components:
         turnover: {$ref: '#/components/schemas/AnalysisDecimal', description: Sum of price times quantity}
         vwap: {$ref: '#/components/schemas/AnalysisDecimal', description: Turnover divided by volume. Missing without volume}
         trades: {type: integer, minimum: 0, description: Number of trades}
+        simulated: {type: boolean, description: True for an invented candle. Missing for a real one}
         indicators:
           description: Values by column, such as rsi_14, of the requested indicators and those of the setting state.indicators
           type: object
@@ -3609,6 +3645,7 @@ components:
               time: {type: integer, description: Microseconds since 1970 UTC}
               price: {$ref: '#/components/schemas/Decimal'}
               quantity: {$ref: '#/components/schemas/Decimal'}
+              aggressor: {type: string, enum: [buy, sell], description: Missing if it is not known}
         signals:
           description: Newest signal of each engine, newest first
           type: array

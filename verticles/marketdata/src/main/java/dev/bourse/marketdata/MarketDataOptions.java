@@ -62,9 +62,11 @@ public record MarketDataOptions(
      * @param proxies {@code http.trusted-proxies}: proxies whose {@code X-Forwarded-For} header counts
      * @param depthKeys {@code marketdata.depth-keys}: SHA-256 in hexadecimal of each key that allows more than 5 levels
      *     of a book
+     * @param openDepth {@code marketdata.open-depth}: whether everybody may read all levels
      * @param sessions {@code sessions.gateway}, {@code -key}: gateway whose access tokens allow more levels of a book
      */
-    public record Access(TrustedProxies proxies, List<String> depthKeys, SessionSource.Options sessions) {
+    public record Access(
+            TrustedProxies proxies, List<String> depthKeys, boolean openDepth, SessionSource.Options sessions) {
         public Access {
             depthKeys = List.copyOf(depthKeys);
         }
@@ -92,7 +94,11 @@ public record MarketDataOptions(
                 history(settings),
                 settings.integer("marketdata.max-instruments", 10_000, 1, 1_000_000),
                 clients(settings),
-                new Access(TrustedProxies.from(settings), depthKeys(settings), SessionSource.Options.from(settings)),
+                new Access(
+                        TrustedProxies.from(settings),
+                        depthKeys(settings),
+                        settings.flag("marketdata.open-depth", false),
+                        SessionSource.Options.from(settings)),
                 multicast(settings, multicastByDefault));
     }
 

@@ -66,7 +66,12 @@ final class MarketDataServer {
         telemetry = node.telemetry();
         history = new HistoryQueries(market.reader(), node.vertx().eventBus(), vertx);
         lookup = new InstrumentLookup(market.latest());
-        entitlements = new Entitlements(options.access().depthKeys(), sessionReader, clock, MAX_DEPTH);
+        entitlements = new Entitlements(
+                options.access().depthKeys(),
+                sessionReader,
+                clock,
+                MAX_DEPTH,
+                options.access().openDepth());
         MarketDataOptions.ClientLimits clients = options.clients();
         sessions = new ClientSessions(clock.nanos());
         rateLimits = new TokenBuckets<>(clients.requests(), 2.0 * clients.requests(), MAX_ADDRESSES);

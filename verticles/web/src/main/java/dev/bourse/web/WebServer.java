@@ -117,7 +117,7 @@ public final class WebServer extends VerticleBase {
         node.instruments().onChange((change, universe) -> changed.set(universe));
         setInstruments(node.instruments().universe());
         HistoryQueries history = new HistoryQueries(node.vertx(), context);
-        RestApi rest = new RestApi(market, signals, sortedRowsCache, owners, history, news);
+        RestApi rest = new RestApi(market, signals, sortedRowsCache, owners, history, news, upstreams::simulation);
         Bridge bridge = new Bridge(clients, options.sockets(), node.clock(), node.telemetry());
         vertx.setPeriodic(
                 Math.max(1, options.intervals().frame().toMillis() / BrowserClients.TURNS), timer -> update());
@@ -184,6 +184,11 @@ public final class WebServer extends VerticleBase {
                 .put("trading", upstreams.has(Upstream.GATEWAY))
                 .put("orderBooks", upstreams.has(Upstream.MARKETDATA))
                 .put("demo", upstreams.hasDemo());
+        upstreams
+                .simulation()
+                .ifPresent(simulation -> configuration
+                        .put("simulated", true)
+                        .put("featured", simulation.companies().getFirst().symbol()));
         upstreams.notice().ifPresent(notice -> configuration.put("notice", notice));
         context.response()
                 .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")

@@ -26,12 +26,15 @@ public final class Entitlements {
     private final SessionReader sessions;
     private final Clock clock;
     private final int maxDepth;
+    private final boolean open;
 
     /**
      * @param hashes SHA-256 of each key in hexadecimal
      * @param maxDepth levels on each side for clients with a key or an access token
+     * @param open whether everybody may read these levels
      */
-    public Entitlements(List<String> hashes, SessionReader sessions, Clock clock, int maxDepth) {
+    public Entitlements(List<String> hashes, SessionReader sessions, Clock clock, int maxDepth, boolean open) {
+        this.open = open;
         this.sessions = sessions;
         this.clock = clock;
         this.hashes = hashes.stream().map(HexFormat.of()::parseHex).toList();
@@ -71,6 +74,9 @@ public final class Entitlements {
 
     /** The rights that the {@code Authorization} header of a request gives. */
     public Grant of(@Nullable String authorization) {
+        if (open) {
+            return new Grant(maxDepth, Optional.empty());
+        }
         return authorization != null && authorization.startsWith(BEARER)
                 ? ofKey(authorization.substring(BEARER.length()))
                 : Grant.PUBLIC;
@@ -82,7 +88,7 @@ public final class Entitlements {
      */
     public Grant ofKey(String key) {
         byte[] hash = hash(key);
-        boolean matches = false;
+        boolean matches = open;
         for (byte[] known : hashes) {
             matches |= MessageDigest.isEqual(known, hash);
         }

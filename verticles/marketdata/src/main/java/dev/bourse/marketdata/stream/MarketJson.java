@@ -44,6 +44,8 @@ public final class MarketJson {
         BookSnapshot book = snapshot.book().upTo(depth);
         StringBuilder out = startMessage("book", of).append(",\"depth\":").append(depth);
         appendState(out, snapshot);
+        out.append(",\"tickSize\":").append(quoted(of.price(1)));
+        out.append(",\"lotSize\":").append(quoted(of.quantity(1)));
         if (conflated >= 0) {
             out.append(",\"conflated\":").append(conflated);
         }

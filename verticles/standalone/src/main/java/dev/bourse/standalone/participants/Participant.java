@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  * follows its orders, and trades. If the connection ends, it connects again. Runs on one Vert.x context.
  */
 final class Participant {
-    /** A participant with so many unanswered calls makes no further one. The gateway allows 64. */
-    private static final int MAX_PENDING = 16;
-
     private final Backoff pauses =
             new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(8), ThreadLocalRandom.current());
     private final Vertx vertx;
@@ -79,10 +76,22 @@ final class Participant {
         }
     }
 
-    /** Makes the next call in a stock. Returns false if there is nothing to do, or if too many calls are unanswered. */
+    /** Whether it can act in a stock. It waits for the answer to its last call there, which changes its orders. */
+    boolean isReady(Stock stock) {
+        return ready
+                && histories.containsKey(stock.symbol())
+                && pending.values().stream().noneMatch(action -> action.stock().equals(stock));
+    }
+
+    /** Whether it has too few orders in a stock for a market maker. */
+    boolean lacksQuotes(Stock stock) {
+        return Quoting.isThin(stock, own);
+    }
+
+    /** Makes the next call in a stock. Returns false if there is nothing to do, or if it is not ready. */
     boolean act(PriceHistory history, SplittableRandom random) {
         WebSocket current = socket;
-        if (current == null || !ready || pending.size() >= MAX_PENDING) {
+        if (current == null || !isReady(history.stock())) {
             return false;
         }
         Optional<OrderAction> decided = strategy.decide(history, own, random);
@@ -150,7 +159,6 @@ final class Participant {
             case "subscribe" -> {
                 ready = true;
                 pauses.reset();
-                histories.values().forEach(history -> strategy.begin(history).forEach(first -> send(from, first)));
             }
             default -> settle(pending.remove(id), body);
         }
@@ -164,9 +172,7 @@ final class Participant {
                     own.put(new Open(body.getString("id"), place.stock(), place.buy(), place.priceTicks()));
                 }
             }
-            case OrderAction.Move move ->
-                own.put(new Open(
-                        move.order().id(), move.order().stock(), move.order().buy(), move.priceTicks()));
+            case OrderAction.Move move -> own.moved(move.order().id(), move.priceTicks());
             case OrderAction.Cancel cancel -> own.remove(cancel.order().id());
             case null -> {}
         }
@@ -175,7 +181,7 @@ final class Participant {
     private void onRejected(WebSocket from, String id, JsonObject problem) {
         counts.refused();
         switch (pending.remove(id)) {
-            case OrderAction.Move move -> own.remove(move.order().id());
+            case OrderAction.Move move -> send(from, new OrderAction.Cancel(move.order()));
             case OrderAction.Cancel cancel -> own.remove(cancel.order().id());
             case OrderAction.Place place -> {}
             case null -> {
@@ -221,7 +227,6 @@ final class Participant {
                                         .put("side", place.buy() ? "buy" : "sell")
                                         .put("orderType", "limit")
                                         .put("timeInForce", place.kind() == Kind.TAKE ? "ioc" : "gtc")
-                                        .put("postOnly", place.kind() == Kind.QUOTE)
                                         .put("selfTradePrevention", "cancel-resting")
                                         .put("price", Stock.price(place.priceTicks()))
                                         .put("quantity", String.valueOf(place.quantity())));

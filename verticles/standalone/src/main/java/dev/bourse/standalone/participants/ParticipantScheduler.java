@@ -3,12 +3,14 @@ package dev.bourse.standalone.participants;
 import dev.bourse.gateway.service.InternalUsers.Credentials;
 import dev.bourse.shared.telemetry.Counter;
 import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.shared.time.Clock;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -26,17 +28,27 @@ final class ParticipantScheduler {
     private static final long MAX_MISSED_TURNS = 200;
 
     private static final int HUNDRED = 100;
+    /** Share of all turns that is reserved for the featured stock. */
+    private static final int FEATURED_PERCENT = 25;
+    /** Share of a stock's turns that is reserved for its market maker while the book is thin. */
+    private static final int REFILL_PERCENT = 80;
+    /** Further turns in each period until the books are full. These 400 a second fit into the gateway's limit. */
+    private static final int OPENING_TURNS = 8;
 
     private final Vertx vertx;
+    private final Clock clock;
     private final GatewayCalls calls;
     private int rate;
     private final SplittableRandom random;
     private final List<PriceHistory> histories = new ArrayList<>();
     private final Map<Integer, Map<Strategy, List<Participant>>> sectors = new HashMap<>();
+    private final List<Opening> openings = new ArrayList<>();
     private final Counts counts;
     private long lastNanos = System.nanoTime();
     private long backlogNanos;
     private long timer = -1;
+
+    private record Opening(PriceHistory history, List<Strategy> turns) {}
 
     /** Metrics of the participants. */
     static final class Counts {
@@ -75,13 +87,16 @@ final class ParticipantScheduler {
     }
 
     /** @param rate turns per second */
-    ParticipantScheduler(Vertx vertx, GatewayCalls calls, List<Stock> stocks, int rate, long seed, Counts counts) {
+    ParticipantScheduler(
+            Vertx vertx, Clock clock, GatewayCalls calls, List<FairPrice> stocks, int rate, long seed, Counts counts) {
         this.vertx = vertx;
+        this.clock = clock;
         this.calls = calls;
         this.rate = rate;
         this.counts = counts;
         random = new SplittableRandom(seed);
         stocks.forEach(stock -> histories.add(new PriceHistory(stock)));
+        histories.forEach(history -> openings.add(new Opening(history, Strategy.opening(history.stock()))));
     }
 
     /** Returns the price histories of these stocks by symbol. */
@@ -127,24 +142,53 @@ final class ParticipantScheduler {
         long turn = TimeUnit.SECONDS.toNanos(1) / rate;
         backlogNanos = Math.min(backlogNanos + now - lastNanos, turn * MAX_MISSED_TURNS);
         lastNanos = now;
+        fillBooks();
         for (; backlogNanos >= turn; backlogNanos -= turn) {
-            PriceHistory history = histories.get(random.nextInt(histories.size()));
-            history.changeEstimate(random);
-            if (!takeTurn(history)) {
+            boolean featured = random.nextInt(HUNDRED) < FEATURED_PERCENT;
+            PriceHistory history = histories.get(featured ? 0 : random.nextInt(histories.size()));
+            Stock stock = history.stock();
+            Optional<Participant> next = ready(stock, Strategy.MARKET_MAKER)
+                    .filter(maker -> maker.lacksQuotes(stock) && random.nextInt(HUNDRED) < REFILL_PERCENT)
+                    .or(() -> ready(stock, drawStrategy()));
+            if (next.isEmpty() || !act(next.get(), history)) {
                 counts.idle();
             }
         }
     }
 
-    private boolean takeTurn(PriceHistory history) {
+    /** Takes the opening turns of the stocks in rotation. The featured stock stays at the front. */
+    private void fillBooks() {
+        for (Opening opening : openings.stream().limit(OPENING_TURNS).toList()) {
+            Stock stock = opening.history().stock();
+            ready(stock, opening.turns().getFirst()).ifPresent(participant -> {
+                opening.turns().removeFirst();
+                act(participant, opening.history());
+            });
+            openings.remove(opening);
+            if (!opening.turns().isEmpty()) {
+                openings.add(stock.isFeatured() ? 0 : openings.size(), opening);
+            }
+        }
+    }
+
+    private boolean act(Participant participant, PriceHistory history) {
+        history.advanceTo(clock.millis());
+        return participant.act(history, random);
+    }
+
+    private Optional<Participant> ready(Stock stock, Strategy strategy) {
+        List<Participant> all = sectors.getOrDefault(stock.sector(), Map.of()).getOrDefault(strategy, List.of());
+        return all.isEmpty()
+                ? Optional.empty()
+                : Optional.of(all.get(random.nextInt(all.size()))).filter(participant -> participant.isReady(stock));
+    }
+
+    private Strategy drawStrategy() {
         int drawn = random.nextInt(HUNDRED);
         for (Strategy strategy : Strategy.values()) {
             drawn -= strategy.weight();
             if (drawn < 0) {
-                List<Participant> candidates =
-                        sectors.getOrDefault(history.stock().sector(), Map.of()).getOrDefault(strategy, List.of());
-                return !candidates.isEmpty()
-                        && candidates.get(random.nextInt(candidates.size())).act(history, random);
+                return strategy;
             }
         }
         throw new IllegalStateException("the weights of the strategies must add up to " + HUNDRED);

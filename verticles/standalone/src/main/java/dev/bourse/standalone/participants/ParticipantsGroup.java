@@ -1,14 +1,23 @@
 package dev.bourse.standalone.participants;
 
+import dev.bourse.exchange.ExchangeGroup;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.shared.access.Role;
 import dev.bourse.shared.cluster.Node;
+import dev.bourse.shared.config.CalendarOptions;
 import dev.bourse.shared.config.Settings;
+import dev.bourse.shared.file.PrivateFiles;
 import dev.bourse.shared.launch.Group;
+import dev.bourse.web.proxy.Simulation;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs simulated participants that trade the listed stocks. For every ten stocks there are a market maker, a trend
- * follower and two noise traders. They start in the background, so the process does not wait for them.
+ * follower and two noise traders. The featured stock also has an investor. They start in the background, so the process
+ * does not wait for them.
  */
 public final class ParticipantsGroup implements Group {
     private static final Logger LOG = LoggerFactory.getLogger(ParticipantsGroup.class);
@@ -30,6 +40,8 @@ public final class ParticipantsGroup implements Group {
     private volatile @Nullable Context context;
     private @Nullable GatewayCalls calls;
     private @Nullable ParticipantScheduler participants;
+    private volatile @Nullable Simulation simulation;
+    private List<FairPrice> prices = List.of();
     private boolean stopped;
     private long newsTimer = -1;
     private volatile String announcement = "";
@@ -46,22 +58,48 @@ public final class ParticipantsGroup implements Group {
 
     @Override
     public void check(Settings settings) {
-        ParticipantsOptions.from(settings);
+        if (ParticipantsOptions.from(settings).rate() > 0) {
+            settings.provide("marketdata.open-depth", "true");
+        }
     }
 
     @Override
     public Future<?> deploy(Node node, Settings settings) {
         ParticipantsOptions options = ParticipantsOptions.from(settings);
+        Instant start = firstStart(ExchangeGroup.folder(settings).resolve("simulation-start"), node);
+        prices = Stock.listed(options.seed(), options.stocks()).stream()
+                .map(stock -> new FairPrice(stock, options.seed(), start.toEpochMilli()))
+                .toList();
         Context groupContext = node.vertx().getOrCreateContext();
         context = groupContext;
         settings.follow(
                 ParticipantsOptions::rate, rate -> groupContext.runOnContext(called -> change(node, options, rate)));
         if (options.rate() > 0) {
+            simulation = new InventedPast(prices, CalendarOptions.from(settings).calendar(), start);
             groupContext.runOnContext(called -> begin(node, options));
             announcement = "Simulated participants trade " + options.stocks() + " stocks, with " + options.rate()
                     + " actions per second (--participants.rate)";
         }
         return Future.succeededFuture();
+    }
+
+    /** Returns the companies and the invented past, if the group was deployed with a rate above 0. */
+    public Optional<Simulation> simulation() {
+        return Optional.ofNullable(simulation);
+    }
+
+    /** The invented past ends at the first start of this exchange, so that it never overlaps real trades. Blocks. */
+    private static Instant firstStart(Path file, Node node) {
+        try {
+            if (Files.notExists(file)) {
+                Files.createDirectories(file.toAbsolutePath().getParent());
+                PrivateFiles.replace(
+                        file, Instant.ofEpochMilli(node.clock().millis()).toString());
+            }
+            return Instant.parse(Files.readString(file).strip());
+        } catch (IOException failure) {
+            throw new UncheckedIOException("cannot keep the start of the simulation in " + file, failure);
+        }
     }
 
     @Override
@@ -100,14 +138,15 @@ public final class ParticipantsGroup implements Group {
 
     private void begin(Node node, ParticipantsOptions options) {
         Vertx vertx = node.vertx();
-        List<Stock> stocks = Stock.listed(options.seed(), options.stocks());
+        List<Stock> stocks = prices.stream().map(FairPrice::stock).toList();
         GatewayCalls opened =
                 new GatewayCalls(vertx, node.clock(), gateway.endpoint().orElseThrow());
         calls = opened;
         ParticipantScheduler scheduler = new ParticipantScheduler(
                 vertx,
+                node.clock(),
                 opened,
-                stocks,
+                prices,
                 options.rate(),
                 options.seed(),
                 new ParticipantScheduler.Counts(node.telemetry()));
@@ -135,16 +174,21 @@ public final class ParticipantsGroup implements Group {
         List<Future<Void>> all = new ArrayList<>();
         for (int first = 0; first < stocks.size(); first += Stock.SECTOR) {
             List<Stock> sector = stocks.subList(first, Math.min(stocks.size(), first + Stock.SECTOR));
-            int number = sector.getFirst().sector();
             for (int index = 0; index < OF_A_SECTOR.size(); index++) {
-                Strategy strategy = OF_A_SECTOR.get(index);
-                String name = strategy.name().toLowerCase(Locale.ROOT).replace('_', '-') + "-" + number + "-" + index;
-                all.add(gateway.credentials(name, Role.TRADER)
-                        .compose(participant -> setup.fund(participant, sector).map(endowed -> participant))
-                        .onSuccess(participant -> scheduler.add(number, participant, strategy, sector))
-                        .mapEmpty());
+                all.add(fund(setup, scheduler, OF_A_SECTOR.get(index), index, sector));
             }
         }
+        all.add(fund(setup, scheduler, Strategy.INVESTOR, 0, stocks.subList(0, 1)));
         return Future.all(all).mapEmpty();
+    }
+
+    private Future<Void> fund(
+            MarketSetup setup, ParticipantScheduler scheduler, Strategy strategy, int index, List<Stock> stocks) {
+        int sector = stocks.getFirst().sector();
+        String name = strategy.name().toLowerCase(Locale.ROOT).replace('_', '-') + "-" + sector + "-" + index;
+        return gateway.credentials(name, Role.TRADER)
+                .compose(participant -> setup.fund(participant, stocks).map(endowed -> participant))
+                .onSuccess(participant -> scheduler.add(sector, participant, strategy, stocks))
+                .mapEmpty();
     }
 }

@@ -36,7 +36,7 @@ final class SimulatedNews {
                         1,
                         PERIOD_MILLIS,
                         due -> item(
-                                        turns.next().symbol(),
+                                        turns.next(),
                                         EVENTS.get(random.nextInt(EVENTS.size())),
                                         node.clock().millis())
                                 .storeIn(node.logs().news())
@@ -44,13 +44,14 @@ final class SimulatedNews {
                                         LOG.warn("storing simulated news failed: {}", failure.getMessage())));
     }
 
-    private static NewsItem item(String symbol, String event, long millis) {
+    private static NewsItem item(Stock stock, String event, long millis) {
+        String symbol = stock.symbol();
         return new NewsItem(
                 "simulation",
                 symbol + "-" + millis,
                 millis * 1_000,
                 List.of(symbol),
-                symbol + " " + event,
+                stock.company().name() + " " + event,
                 Optional.empty(),
                 Optional.empty(),
                 true);

@@ -1,5 +1,6 @@
 package dev.bourse.standalone.participants;
 
+import dev.bourse.web.proxy.Simulation.Company;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,15 +21,14 @@ record Stock(int index, String symbol, long openingTicks) {
     /** Number of stocks with the same participants. */
     static final int SECTOR = 10;
 
-    private static final List<String> SECTORS =
-            List.of("AERO", "AGRI", "AUTO", "BANK", "CHEM", "ENER", "FOOD", "MEDI", "TECH", "TRAN");
+    private static final List<Sector> SECTORS = List.of(Sector.values());
 
     /** Returns the stocks of a seed. */
     static List<Stock> listed(long seed, int count) {
         SplittableRandom random = new SplittableRandom(seed);
         List<Stock> stocks = new ArrayList<>();
         for (int index = 0; index < count; index++) {
-            String name = SECTORS.get(index / SECTOR % SECTORS.size());
+            Sector name = SECTORS.get(index / SECTOR % SECTORS.size());
             int number = index / (SECTOR * SECTORS.size()) * SECTOR + index % SECTOR + 1;
             stocks.add(new Stock(
                     index, String.format(Locale.ROOT, "%s%02d", name, number), random.nextLong(1_000, 30_000)));
@@ -38,6 +38,26 @@ record Stock(int index, String symbol, long openingTicks) {
 
     int sector() {
         return index / SECTOR;
+    }
+
+    /** The featured stock trades most, and the page opens it first. */
+    boolean isFeatured() {
+        return index == 0;
+    }
+
+    /** Returns the number of quotes on each side. Ten remain if a trade takes some. */
+    int levels() {
+        return isFeatured() ? 40 : 13;
+    }
+
+    /** Returns the ticks between two quotes. */
+    long spacing() {
+        return Math.max(1, openingTicks / 2_000);
+    }
+
+    Company company() {
+        Sector sector = SECTORS.get(sector() % SECTORS.size());
+        return new Company(symbol, sector.companyName(index), sector.title());
     }
 
     /** Returns a price in ticks as the text that the gateway uses. */

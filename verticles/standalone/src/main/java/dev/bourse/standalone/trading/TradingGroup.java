@@ -19,6 +19,7 @@ import dev.bourse.shared.launch.Group;
 import dev.bourse.standalone.participants.ParticipantsGroup;
 import dev.bourse.standalone.services.SimulatedServicesGroup;
 import dev.bourse.web.WebGroup;
+import dev.bourse.web.proxy.Simulation;
 import dev.bourse.web.proxy.Upstream;
 import dev.bourse.web.proxy.Upstreams;
 import io.vertx.core.Future;
@@ -54,12 +55,15 @@ public final class TradingGroup implements Group {
             settings -> outputs(),
             Optional.of(new ReportingGroup.Gateway(
                     gateway::ended, () -> gateway.endpoint().flatMap(GatewayEndpoint::origin))));
+    private final ParticipantsGroup participants = new ParticipantsGroup(gateway);
     private final WebGroup page = new WebGroup(new LocalUpstreams());
     private final List<Group> stages;
     private final List<Group> deployed = new ArrayList<>();
     private final FeedOutputs feed = new FeedOutputs(outputs());
     private final Promise<Void> started = Promise.promise();
     private volatile boolean enabled;
+    /** Whether the analysis reads the trades of this exchange. */
+    private volatile boolean analysed;
 
     /** @param onEnd receives the reason if the exchange ends by itself */
     public TradingGroup(Consumer<String> onEnd) {
@@ -71,7 +75,7 @@ public final class TradingGroup implements Group {
                 analytics,
                 reporting,
                 new SimulatedServicesGroup(() -> connect(NO_COMMANDS)),
-                new ParticipantsGroup(gateway),
+                participants,
                 history);
     }
 
@@ -177,6 +181,11 @@ public final class TradingGroup implements Group {
         public boolean hasDemo() {
             return gateway.hasDemo();
         }
+
+        @Override
+        public Optional<Simulation> simulation() {
+            return analysed ? participants.simulation() : Optional.empty();
+        }
     }
 
     /**
@@ -193,6 +202,8 @@ public final class TradingGroup implements Group {
     private FollowedOutputs.Source outputsOf(Settings settings) {
         settings.provide(
                 "log.folder", ExchangeGroup.folder(settings).resolve("analysis").toString());
+        settings.provide("state.bars", "1s:600");
+        analysed = true;
         return feed;
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** The actions of simulated participants. */
 class StrategyTest {
     private final Stock stock = Stock.listed(1, 1).getFirst();
-    private final PriceHistory history = new PriceHistory(stock);
+    private final PriceHistory history = new PriceHistory(new FairPrice(stock, 1, 0));
     private final ParticipantOrders own = new ParticipantOrders();
 
     @Test
@@ -38,28 +38,54 @@ class StrategyTest {
     }
 
     @Test
-    void aMarketMakerQuotesBothSidesAndNeverTakes() {
+    void aMarketMakerQuotesAwayFromTheMiddle() {
         List<OrderAction> quotes = actions(Strategy.MARKET_MAKER, 1);
 
         assertThat(quotes).hasSize(200).allSatisfy(quote -> {
             Place place = (Place) quote;
-            assertThat(place.kind()).isEqualTo(Kind.QUOTE);
+            assertThat(place.kind()).isEqualTo(Kind.LIMIT);
             assertThat(place.buy()).isEqualTo(place.priceTicks() < history.middle());
             assertThat(place.priceTicks()).isNotEqualTo(history.middle());
         });
     }
 
     @Test
-    void aMarketMakerBeginsWithThreeLevelsOnEachSide() {
-        List<Place> quotes = Strategy.MARKET_MAKER.begin(history).stream()
-                .map(Place.class::cast)
-                .toList();
+    void aMarketMakerKeepsAllLevelsNextToAMovingPrice() {
+        SplittableRandom random = new SplittableRandom(1);
+        for (int minute = 0; minute < 10; minute++) {
+            history.advanceTo(minute * 60_000L);
+            for (int turn = 0; turn < 2 * stock.levels(); turn++) {
+                Strategy.MARKET_MAKER.decide(history, own, random).ifPresent(this::apply);
+            }
 
-        assertThat(quotes)
-                .hasSize(6)
-                .allSatisfy(quote -> assertThat(quote.buy()).isEqualTo(quote.priceTicks() < history.middle()));
-        assertThat(quotes.stream().map(Place::priceTicks)).doesNotHaveDuplicates();
-        assertThat(Strategy.NOISE.begin(history)).isEmpty();
+            for (boolean buy : List.of(true, false)) {
+                assertThat(own.of(stock, buy).stream()
+                                .map(quote -> (quote.priceTicks() - history.middle()) * (buy ? -1 : 1)))
+                        .hasSize(stock.levels())
+                        .doesNotHaveDuplicates()
+                        .allSatisfy(away -> assertThat(away).isBetween(0L, stock.levels() * stock.spacing()));
+            }
+        }
+    }
+
+    @Test
+    void anInvestorLeavesLargeOrdersAtRoundPrices() {
+        assertThat(actions(Strategy.INVESTOR, 1))
+                .hasSize(200)
+                .map(Place.class::cast)
+                .allSatisfy(wall -> {
+                    assertThat(wall.quantity()).isGreaterThanOrEqualTo(2_000);
+                    assertThat(wall.priceTicks() % 5).isZero();
+                    assertThat(wall.buy()).isEqualTo(wall.priceTicks() < history.middle());
+                });
+    }
+
+    @Test
+    void anOrderThatClosesBeforeItsAnswerIsNotOpen() {
+        own.remove("1");
+        own.put(new Open("1", stock, true, 1_000));
+
+        assertThat(own.size()).isZero();
     }
 
     @Test
@@ -111,6 +137,14 @@ class StrategyTest {
         assertThat(Stock.price(1_234)).isEqualTo("12.34");
         assertThat(Stock.ticks("12.34")).isEqualTo(1_234);
         assertThat(Stock.ticks("12")).isEqualTo(1_200);
+    }
+
+    private void apply(OrderAction action) {
+        switch (action) {
+            case Place place -> own.put(new Open("order " + own.size(), stock, place.buy(), place.priceTicks()));
+            case OrderAction.Move move -> own.moved(move.order().id(), move.priceTicks());
+            case OrderAction.Cancel cancel -> own.remove(cancel.order().id());
+        }
     }
 
     private Place decided(Strategy strategy) {

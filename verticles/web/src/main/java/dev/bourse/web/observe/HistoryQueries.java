@@ -48,11 +48,19 @@ public final class HistoryQueries {
      * @param newest the candles of the analysis, oldest first
      */
     public Future<List<Bar>> candles(Instrument instrument, BarSize period, int limit, List<Bar> newest) {
+        return candlesBefore(instrument, period, limit, newest, Long.MAX_VALUE);
+    }
+
+    /** As {@link #candles}, but only those that start before a time in microseconds. */
+    public Future<List<Bar>> candlesBefore(
+            Instrument instrument, BarSize period, int limit, List<Bar> analysed, long end) {
+        List<Bar> newest = analysed.stream().filter(bar -> bar.start() < end).toList();
         int known = newest.size();
         if (known >= limit || !period.isTime()) {
             return Future.succeededFuture(newest);
         }
-        long before = known < 2 ? CandleRequest.NOW : newest.get(1).start() / 1_000;
+        long endMillis = end == Long.MAX_VALUE ? CandleRequest.NOW : Math.ceilDiv(end, 1_000);
+        long before = known < 2 ? endMillis : newest.get(1).start() / 1_000;
         CandleRequest request = CandleRequest.of(instrument, period, before, limit - Math.max(0, known - 1));
         return this.<JsonObject, List<Bar>>send(
                 CandleRequest.ADDRESS,

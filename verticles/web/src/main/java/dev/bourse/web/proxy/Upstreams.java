@@ -28,6 +28,11 @@ public interface Upstreams {
         return Optional.empty();
     }
 
+    /** The simulation, if the analysed market is a simulated one. */
+    default Optional<Simulation> simulation() {
+        return Optional.empty();
+    }
+
     /** These groups, but with the given addresses for some of them. */
     default Upstreams except(Map<Upstream, Origin> named) {
         Upstreams others = this;
@@ -45,6 +50,11 @@ public interface Upstreams {
             @Override
             public Optional<String> notice() {
                 return others.notice();
+            }
+
+            @Override
+            public Optional<Simulation> simulation() {
+                return others.simulation();
             }
 
             @Override

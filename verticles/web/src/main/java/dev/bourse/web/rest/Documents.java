@@ -9,11 +9,13 @@ import dev.bourse.shared.indicator.IndicatorCalculator;
 import dev.bourse.shared.instrument.Decimals;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.Signal;
+import dev.bourse.web.proxy.Simulation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Writes the JSON documents of the REST API. Prices and sizes are decimal strings. */
 final class Documents {
@@ -29,22 +31,39 @@ final class Documents {
         return new JsonObject().put("total", total).put("instruments", instruments);
     }
 
+    static JsonObject companies(List<Simulation.Company> all) {
+        JsonArray companies = new JsonArray();
+        all.forEach(each ->
+                companies.add(JsonObject.of("symbol", each.symbol(), "name", each.name(), "sector", each.sector())));
+        return JsonObject.of("companies", companies);
+    }
+
     static JsonObject head(Instrument instrument) {
         return new JsonObject().put("symbol", instrument.symbol());
     }
 
     /** The newest {@code limit} candles. The earlier ones warm up the indicators. */
     static JsonObject candles(
-            Instrument instrument, BarSize period, List<Indicator> indicators, List<Bar> bars, int limit) {
+            Instrument instrument,
+            BarSize period,
+            List<Indicator> indicators,
+            List<Bar> invented,
+            List<Bar> real,
+            int limit) {
+        List<Bar> bars = Stream.concat(invented.stream(), real.stream()).toList();
         IndicatorCalculator calculator = new IndicatorCalculator(indicators);
         int first = Math.max(0, bars.size() - limit);
         bars.subList(0, first).forEach(calculator::add);
         List<Bar> candles = new ArrayList<>(bars.subList(first, bars.size()));
         candles.replaceAll(calculator::annotate);
+        JsonArray encoded = BarJson.encode(candles);
+        for (int index = first; index < invented.size(); index++) {
+            encoded.getJsonObject(index - first).put("simulated", true);
+        }
         return new JsonObject()
                 .put("symbol", instrument.symbol())
                 .put("period", period.toString())
-                .put("candles", BarJson.encode(candles));
+                .put("candles", encoded);
     }
 
     /** The analysis counts milliseconds. */

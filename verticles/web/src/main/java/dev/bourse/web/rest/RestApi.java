@@ -1,5 +1,6 @@
 package dev.bourse.web.rest;
 
+import dev.bourse.shared.bar.Bar;
 import dev.bourse.shared.bar.BarSize;
 import dev.bourse.shared.bus.SignalRequest;
 import dev.bourse.shared.calendar.Period;
@@ -25,6 +26,7 @@ import dev.bourse.web.market.SortedRowsCache;
 import dev.bourse.web.news.NewsService;
 import dev.bourse.web.observe.HistoryQueries;
 import dev.bourse.web.observe.OwnerQueries;
+import dev.bourse.web.proxy.Simulation;
 import dev.bourse.web.stream.AnalysisStream;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -41,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +60,9 @@ public final class RestApi {
     /** Number of an instrument's signals that are searched for the newest one of each engine. */
     private static final int SIGNALS_OF_STATE = 200;
 
+    /** With an end time, this many of the newest candles of the analysis are searched. */
+    private static final int SEARCHED_BARS = 5_000;
+
     private static final int RETRY_SECONDS = 1;
     private static final int MAX_BODY_BYTES = 32 * 1024;
 
@@ -66,6 +72,7 @@ public final class RestApi {
     private final OwnerQueries owners;
     private final HistoryQueries history;
     private final NewsService news;
+    private final Supplier<Optional<Simulation>> simulation;
 
     public RestApi(
             MarketView market,
@@ -73,13 +80,15 @@ public final class RestApi {
             SortedRowsCache sortedRowsCache,
             OwnerQueries owners,
             HistoryQueries history,
-            NewsService news) {
+            NewsService news,
+            Supplier<Optional<Simulation>> simulation) {
         this.market = market;
         this.signals = signals;
         this.sortedRowsCache = sortedRowsCache;
         this.owners = owners;
         this.history = history;
         this.news = news;
+        this.simulation = simulation;
     }
 
     /** Creates the router of all operations. Fails if the contract cannot be read. */
@@ -89,6 +98,7 @@ public final class RestApi {
             SignalExplanations explanations = new SignalExplanations(owners, history);
             Operations operations = new Operations(contract)
                     .put("analysisInstruments", answering(this::instruments))
+                    .put("companies", answering(request -> companies()))
                     .put("analysisState", answering(this::state))
                     .put("analysisCandles", answering(request -> candles(vertx, request)))
                     .put("venueBooks", answering(this::books))
@@ -147,6 +157,11 @@ public final class RestApi {
         }
     }
 
+    private Future<JsonObject> companies() {
+        return Future.succeededFuture(
+                Documents.companies(simulation.get().map(Simulation::companies).orElse(List.of())));
+    }
+
     private Future<JsonObject> state(ApiRequest request) {
         Instrument instrument = instrument(request.required("symbol"));
         Future<JsonObject> state = owners.state(instrument.id());
@@ -171,10 +186,25 @@ public final class RestApi {
                 parameter(request, "indicators", Indicator::parseAll).orElse(List.of());
         int limit = request.number("limit", 300);
         int needed = limit + (indicators.isEmpty() ? 0 : Indicator.WARM_UP_BARS);
-        return owners.bars(instrument.id(), period, needed)
-                .compose(newest -> history.candles(instrument, period, needed, newest))
-                .compose(bars -> vertx.executeBlocking(
-                        () -> Documents.candles(instrument, period, indicators, bars, limit), false));
+        long end = request.whole("endTime", Long.MAX_VALUE);
+        Optional<Simulation> inventor = simulation
+                .get()
+                .filter(present ->
+                        request.text("simulated").map(Boolean::parseBoolean).orElse(false));
+        return owners.bars(instrument.id(), period, end == Long.MAX_VALUE ? needed : Math.max(needed, SEARCHED_BARS))
+                .compose(newest -> history.candlesBefore(instrument, period, needed, newest, end))
+                .compose(real -> vertx.executeBlocking(
+                        () -> {
+                            List<Bar> invented = inventor.map(market -> market.past(
+                                            instrument.symbol(),
+                                            period,
+                                            real.stream().findFirst(),
+                                            end,
+                                            needed - real.size()))
+                                    .orElse(List.of());
+                            return Documents.candles(instrument, period, indicators, invented, real, limit);
+                        },
+                        false));
     }
 
     private static <T> Optional<T> parameter(ApiRequest request, String name, Function<String, T> parser) {

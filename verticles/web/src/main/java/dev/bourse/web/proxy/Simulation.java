@@ -1,0 +1,23 @@
+package dev.bourse.web.proxy;
+
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.bar.BarSize;
+import java.util.List;
+import java.util.Optional;
+
+/** What a simulated market invents beside its orders. Nothing of it is stored. Safe for all threads. */
+public interface Simulation {
+    /** The company behind a stock. */
+    record Company(String symbol, String name, String sector) {}
+
+    /** All companies. The stock of the first one trades most. */
+    List<Company> companies();
+
+    /**
+     * Invents up to {@code limit} candles of the time before the simulation began, oldest first.
+     *
+     * @param next the oldest real candle, which the invented ones join
+     * @param before only candles that start before this time, in microseconds since 1970 UTC
+     */
+    List<Bar> past(String symbol, BarSize period, Optional<Bar> next, long before, int limit);
+}
