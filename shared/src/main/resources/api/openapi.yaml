@@ -1242,6 +1242,29 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/InstrumentCancelled'}
         default: {$ref: '#/components/responses/Refused'}
+  /v1/instruments/{symbol}/bookHash:
+    post:
+      operationId: hashBook
+      summary: Make the core hash an order book
+      description: >-
+        No login needed. The hash goes to all subscribers of the book in the WebSocket of market data. Calls within one second share
+        a hash. A gateway makes at most 10 hashes a second.
+      x-roles: [public, trader, operator, auditor]
+      security: []
+      parameters:
+        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+      responses:
+        '200':
+          description: The book was hashed
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [sequence]
+                additionalProperties: false
+                properties:
+                  sequence: {type: integer, description: Sequence of the message with the hash}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/instruments/{symbol}/rules:
     get:
       operationId: rules

@@ -352,6 +352,10 @@
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="halted" id="2" type="Flag" description="YES or NO"/>
     </sbe:message>
+    <sbe:message name="HashBook" id="95" description="Hashes the best levels of an order book. Changes nothing">
+        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="instrumentId" id="2" type="int32" description="The instrument"/>
+    </sbe:message>
     <sbe:message name="DelistInstrument" id="91" description="Delists an instrument permanently. Its orders are cancelled and it closes. Its number and symbol are not used again">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
@@ -666,6 +670,16 @@
         <field name="padding" id="6" type="Padding4" description="Zero"/>
         <field name="price" id="7" type="int64" description="Clearing price in ticks, or 0 if nothing traded"/>
         <field name="quantity" id="8" type="int64" description="Traded quantity in lots"/>
+    </sbe:message>
+    <sbe:message name="BookHashed" id="195" description="The hashes of an order book at this output, as the WebSocket of market data defines them">
+        <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
+        <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
+        <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="instrumentId" id="5" type="int32" description="The instrument"/>
+        <field name="topHash" id="6" type="int32" description="Hash of the best 5 levels of each side"/>
+        <field name="deepHash" id="7" type="int32" description="Hash of the best 50 levels of each side"/>
+        <field name="padding" id="8" type="int32" description="Always 0"/>
     </sbe:message>
     <sbe:message name="SnapshotMarked" id="123" description="Every replica takes a snapshot of the state after this output">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>

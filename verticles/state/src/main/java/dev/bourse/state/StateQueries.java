@@ -121,7 +121,7 @@ final class StateQueries {
         state.write(record, 0);
         JsonArray ticks = new JsonArray();
         for (ScaledTrade trade : state.newestTrades()) {
-            ticks.add(JsonArray.of(ticks.size(), trade.time(), trade.price(), trade.size()));
+            ticks.add(JsonArray.of(ticks.size(), trade.time(), trade.price(), trade.size(), trade.flags()));
         }
         if (state.hasTicks()) {
             answer.put("sessionStart", state.sessionStart());

@@ -24,6 +24,7 @@ import dev.bourse.shared.message.Signal;
 import dev.bourse.shared.message.SignalBatch;
 import dev.bourse.shared.message.StateBatch;
 import dev.bourse.shared.message.StateField;
+import dev.bourse.shared.message.TickFlags;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.shared.telemetry.Counter;
 import dev.bourse.shared.telemetry.Health;
@@ -206,8 +207,8 @@ public final class FakeCluster implements InstrumentRegistry, Telemetry {
                         .put(
                                 "ticks",
                                 new JsonArray(List.of(
-                                        new JsonArray(List.of(1, 4_500, 10_200, 10)),
-                                        new JsonArray(List.of(2, 5_000, 10_150, 20))))));
+                                        new JsonArray(List.of(1, 4_500, 10_200, 10, 0)),
+                                        new JsonArray(List.of(2, 5_000, 10_150, 20, TickFlags.BUY))))));
             default -> query.fail(400, "op: '" + op + "'");
         }
     }

@@ -117,7 +117,7 @@ class RestIT {
             {"symbol":"S00005","time":5000000,
             "session":{"start":4000000,"open":"102.00","last":"101.50","change":"-0.50","vwap":"101.234567"},
             "averages":[{"kind":"simple","period":"1m","price":"101.000000"}],
-            "ticks":[{"time":5000000,"price":"101.50","quantity":"20"},
+            "ticks":[{"time":5000000,"price":"101.50","quantity":"20","aggressor":"buy"},
             {"time":4500000,"price":"102.00","quantity":"10"}],
             "signals":[{"sequence":4,"time":4000000,"symbol":"S00005","engine":"range","version":"1",
             "class":"NEW_LOW","strength":5000,"price":"101.00"}]}\

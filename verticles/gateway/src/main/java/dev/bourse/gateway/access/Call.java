@@ -91,6 +91,7 @@ public enum Call {
     SET_LIMITS("setLimits", OPERATE, OPERATOR),
     SET_FEES("setFees", OPERATE, OPERATOR),
     SET_PRICE_BAND("setPriceBand", OPERATE, OPERATOR),
+    HASH_BOOK("hashBook", READ, PUBLIC, TRADER, OPERATOR, AUDITOR),
     CANCEL_INSTRUMENT("cancelInstrument", OPERATE, OPERATOR),
     DELIST("delist", OPERATE, OPERATOR),
     ADD_ASSET("addAsset", OPERATE, OPERATOR),

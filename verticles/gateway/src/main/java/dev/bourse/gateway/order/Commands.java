@@ -187,6 +187,11 @@ public final class Commands {
         return copy(writer.market().delistInstrument(++correlationId, instrument));
     }
 
+    /** Makes the core hash the book of an instrument. */
+    public byte[] hashBook(int instrument) {
+        return copy(writer.market().hashBook(++correlationId, instrument));
+    }
+
     /** Changes nothing. The answer has the number of the last output. */
     public byte[] tick() {
         return copy(writer.market().tick(++correlationId));

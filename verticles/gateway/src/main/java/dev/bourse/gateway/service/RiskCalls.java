@@ -191,6 +191,11 @@ public final class RiskCalls {
     }
 
     private ListedInstrument instrument(Request request) {
+        return instrument(exchange, request);
+    }
+
+    /** The instrument in the path of a request. */
+    static ListedInstrument instrument(ExchangeService exchange, Request request) {
         String symbol = request.parameters().text("symbol", 16);
         return exchange.model()
                 .instrument(symbol)

@@ -3,12 +3,14 @@ package dev.bourse.marketdata.market;
 import dev.bourse.exchange.book.AuctionIndication;
 import dev.bourse.exchange.book.InstrumentDefinition;
 import dev.bourse.exchange.book.MarketBook;
+import dev.bourse.exchange.matching.LevelHash;
 import dev.bourse.exchange.snapshot.StateReader;
 import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.ExchangeInstrument;
 import dev.bourse.marketdata.candle.Candle;
 import dev.bourse.marketdata.candle.CandleRing;
 import dev.bourse.marketdata.candle.Candles;
+import dev.bourse.marketdata.market.InstrumentSnapshot.Hashed;
 import dev.bourse.marketdata.market.InstrumentSnapshot.Indication;
 import dev.bourse.marketdata.trade.DayStatistics;
 import dev.bourse.marketdata.trade.Trade.Aggressor;
@@ -43,6 +45,7 @@ public final class InstrumentMarket {
     private long time;
     private long stepEnd = Long.MAX_VALUE;
     private boolean changed = true;
+    private Optional<Hashed> hashed = Optional.empty();
 
     InstrumentMarket(InstrumentDefinition definition, MarketLimits limits) {
         this.definition = definition;
@@ -120,7 +123,13 @@ public final class InstrumentMarket {
                     });
         }
         return new InstrumentSnapshot(
-                definition, phase, BookSnapshot.of(book, levels, number, time), day.copy(), indication(), newest);
+                definition,
+                phase,
+                BookSnapshot.of(book, levels, number, time),
+                day.copy(),
+                indication(),
+                newest,
+                hashed);
     }
 
     void save(StateWriter out) {
@@ -190,6 +199,12 @@ public final class InstrumentMarket {
         trades.add(number, matchId, time, price, quantity, aggressor);
         candles.trade(time, price, quantity);
         day.trade(price, quantity);
+    }
+
+    void hashed(int topHash, int deepHash) {
+        // Without this, each copy would refer to the one before it.
+        hashed = Optional.empty();
+        hashed = Optional.of(new Hashed(copy(LevelHash.DEEP), topHash, deepHash));
     }
 
     void setPhase(TradingPhase to) {

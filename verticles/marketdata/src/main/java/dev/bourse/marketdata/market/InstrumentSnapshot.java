@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param day statistics of the trading day
  * @param indication indicative auction result, present while orders are collected and the book is crossed
  * @param candles the two newest candles of each period, oldest first
+ * @param hashed the last moment at which the core hashed the book
  */
 public record InstrumentSnapshot(
         InstrumentDefinition definition,
@@ -24,7 +25,23 @@ public record InstrumentSnapshot(
         BookSnapshot book,
         Day day,
         Optional<Indication> indication,
-        Map<Period, List<Candle>> candles) {
+        Map<Period, List<Candle>> candles,
+        Optional<Hashed> hashed) {
+
+    /**
+     * The hashes that the core computed of its own book.
+     *
+     * @param snapshot the instrument at that moment
+     */
+    public record Hashed(InstrumentSnapshot snapshot, int topHash, int deepHash) {}
+
+    /** The instrument when it was hashed, if that was after another snapshot and before this one. */
+    public Optional<InstrumentSnapshot> hashedSince(InstrumentSnapshot earlier) {
+        return hashed.map(Hashed::snapshot)
+                .filter(then -> then.book.number() > earlier.book.number() && then.book.number() < book.number())
+                .map(then -> new InstrumentSnapshot(
+                        definition, then.phase, then.book, then.day, then.indication, then.candles, hashed));
+    }
 
     /**
      * The result that an auction would have if it ended now.

@@ -4,6 +4,7 @@ import dev.bourse.exchange.book.InstrumentDefinition;
 import dev.bourse.exchange.book.InstrumentDefinition.AssetDefinition;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.AuctionUncrossedDecoder;
+import dev.bourse.exchange.protocol.BookHashedDecoder;
 import dev.bourse.exchange.protocol.DayEndedDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Flag;
@@ -79,6 +80,11 @@ final class MarketUpdater implements OutputListener {
         int id = event.instrumentId();
         market.touched(id);
         listener.uncrossed(market.number, market.time, id, event.price(), event.quantity());
+    }
+
+    @Override
+    public void onBookHashed(BookHashedDecoder event) {
+        market.touched(event.instrumentId()).hashed(event.topHash(), event.deepHash());
     }
 
     @Override

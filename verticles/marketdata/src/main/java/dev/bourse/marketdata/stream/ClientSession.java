@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -154,7 +155,10 @@ public final class ClientSession {
             } else if (progress.conflated > 0) {
                 connection.send(MarketJson.book(snapshot, book.depth(), progress.conflated));
             } else {
-                connection.send(messageCache.change(before, snapshot, book.depth()));
+                // The client can compare a hash only with its book of the same moment.
+                Optional<InstrumentSnapshot> hashed = snapshot.hashedSince(before);
+                hashed.ifPresent(then -> connection.send(messageCache.change(before, then, book.depth())));
+                connection.send(messageCache.change(hashed.orElse(before), snapshot, book.depth()));
             }
         } else if (subscription instanceof Subscription.Candles candles) {
             candles(candles, before, snapshot);

@@ -1,11 +1,13 @@
 package dev.bourse.marketdata.stream;
 
 import dev.bourse.exchange.book.InstrumentDefinition;
+import dev.bourse.exchange.matching.LevelHash;
 import dev.bourse.marketdata.candle.Candle;
 import dev.bourse.marketdata.market.BookSnapshot;
 import dev.bourse.marketdata.market.InstrumentSnapshot;
 import dev.bourse.marketdata.market.LevelChanges;
 import dev.bourse.marketdata.trade.Trade;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 
@@ -44,6 +46,7 @@ public final class MarketJson {
         BookSnapshot book = snapshot.book().upTo(depth);
         StringBuilder out = startMessage("book", of).append(",\"depth\":").append(depth);
         appendState(out, snapshot);
+        appendHash(out, snapshot, depth);
         out.append(",\"tickSize\":").append(quoted(of.price(1)));
         out.append(",\"lotSize\":").append(quoted(of.quantity(1)));
         if (conflated >= 0) {
@@ -62,6 +65,7 @@ public final class MarketJson {
         StringBuilder out = startMessage("change", of).append(",\"depth\":").append(depth);
         out.append(",\"previous\":").append(from.book().number());
         appendState(out, to);
+        appendHash(out, to, depth);
         BookSnapshot old = from.book().upTo(depth);
         BookSnapshot fresh = to.book().upTo(depth);
         out.append(",\"bids\":");
@@ -149,6 +153,19 @@ public final class MarketJson {
                         .append(snapshot.definition().quantity(auction.volume()))
                         .append("\",\"surplus\":\"")
                         .append(snapshot.definition().quantity(auction.surplus()))
+                        .append("\"}"));
+    }
+
+    /** Appends the deepest hash that the client can check, if the core hashed the book at this moment. */
+    private static void appendHash(StringBuilder out, InstrumentSnapshot snapshot, int depth) {
+        boolean deep = depth >= LevelHash.DEEP;
+        snapshot.hashed()
+                .filter(hashed -> depth >= LevelHash.TOP
+                        && hashed.snapshot().book().number() == snapshot.book().number())
+                .ifPresent(hashed -> out.append(",\"hash\":{\"levels\":")
+                        .append(deep ? LevelHash.DEEP : LevelHash.TOP)
+                        .append(",\"value\":\"")
+                        .append(HexFormat.of().toHexDigits(deep ? hashed.deepHash() : hashed.topHash()))
                         .append("\"}"));
     }
 

@@ -54,6 +54,11 @@ public final class RandomMarket {
         }
     }
 
+    /** Makes the core hash the book of an instrument. */
+    public void hash(int instrument, OutputConsumer outputs) {
+        core.apply(buffer, 0, writer.market().hashBook(++correlationId, instrument), now, outputs);
+    }
+
     private int setUp(int at) {
         int step = at;
         if (step <= INSTRUMENTS) {

@@ -16,7 +16,11 @@ import dev.bourse.shared.flow.ClientConnection;
 import dev.bourse.shared.instrument.SymbolPattern;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +39,7 @@ class ClientSessionsTest {
         final TreeMap<String, String> asks = new TreeMap<>();
         long number;
         long conflated;
+        int checkedHashes;
         boolean full;
         int capacity = Integer.MAX_VALUE;
 
@@ -59,6 +64,39 @@ class ClientSessionsTest {
             number = message.getLong("sequence");
             apply(bids, message.getJsonArray("bids"));
             apply(asks, message.getJsonArray("asks"));
+            JsonObject hash = message.getJsonObject("hash");
+            if (hash != null) {
+                assertThat(hash.getString("value")).isEqualTo(hash(hash.getInteger("levels")));
+                checkedHashes++;
+            }
+        }
+
+        private String hash(int levels) {
+            Comparator<String> rising = Comparator.comparing(BigDecimal::new);
+            ByteBuffer bytes = ByteBuffer.allocate(4_096).order(ByteOrder.LITTLE_ENDIAN);
+            put(
+                    bytes,
+                    bids,
+                    bids.keySet().stream()
+                            .sorted(rising.reversed())
+                            .limit(levels)
+                            .toList());
+            put(bytes, asks, asks.keySet().stream().sorted(rising).limit(levels).toList());
+            int hash = 0x811C9DC5;
+            for (int at = 0; at < bytes.position(); at++) {
+                hash = (hash ^ Byte.toUnsignedInt(bytes.get(at))) * 0x01000193;
+            }
+            return "%08x".formatted(hash);
+        }
+
+        private static void put(ByteBuffer bytes, TreeMap<String, String> side, List<String> prices) {
+            bytes.putLong(prices.size());
+            for (String price : prices) {
+                bytes.putLong(new BigDecimal(price).unscaledValue().longValueExact());
+                for (String number : side.getOrDefault(price, "").split(" of ", -1)) {
+                    bytes.putLong(Long.parseLong(number));
+                }
+            }
         }
 
         private static void apply(TreeMap<String, String> side, JsonArray levels) {
@@ -126,6 +164,28 @@ class ClientSessionsTest {
         }
         assertThat(sessions.conflations()).isGreaterThanOrEqualTo(client.conflated);
         assertThat(client.conflated).isPositive();
+    }
+
+    @Property(tries = 10)
+    @Label("the hash of the core equals that of a client's book, also if the book has changed since")
+    void hashes(@ForAll long seed) {
+        Exchange exchange = new Exchange(seed);
+        ClientSessions sessions = new ClientSessions(seed);
+        List<Client> clients = new ArrayList<>();
+        for (int depth : List.of(1, 5, 7, 50)) {
+            clients.add(new Client());
+            sessions.open(clients.getLast()).subscribe(exchange.symbol(0), new Subscription.Book(depth));
+        }
+        sessions.tick(exchange.latest, exchange.trades);
+
+        for (int i = 0; i < 100; i++) {
+            exchange.go(10);
+            exchange.randomMarket.hash(1, exchange.market::onOutput);
+            exchange.go(i % 10);
+            sessions.tick(exchange.latest, exchange.trades);
+        }
+
+        assertThat(clients).map(client -> client.checkedHashes).containsExactly(0, 100, 100, 100);
     }
 
     @Example

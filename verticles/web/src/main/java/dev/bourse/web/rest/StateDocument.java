@@ -7,6 +7,7 @@ import dev.bourse.shared.message.Signal;
 import dev.bourse.shared.message.StateColumns;
 import dev.bourse.shared.message.StateDecimals;
 import dev.bourse.shared.message.StateField;
+import dev.bourse.shared.message.TickFlags;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
@@ -120,10 +121,12 @@ final class StateDocument {
         Scale scale = StateDecimals.scale(instrument, decimals);
         JsonArray ticks = new JsonArray();
         for (JsonArray tick : newestFirst.subList(0, Math.min(MAX_TICKS, newestFirst.size()))) {
-            ticks.add(new JsonObject()
+            JsonObject trade = new JsonObject()
                     .put("time", Documents.micros(tick.getLong(1)))
                     .put("price", Decimals.format(tick.getLong(2), scale.price()))
-                    .put("quantity", Decimals.format(tick.getLong(3), scale.size())));
+                    .put("quantity", Decimals.format(tick.getLong(3), scale.size()));
+            String aggressor = TickFlags.aggressor(tick.getInteger(4));
+            ticks.add(aggressor.isEmpty() ? trade : trade.put("aggressor", aggressor));
         }
         return ticks;
     }

@@ -14,6 +14,7 @@ import dev.bourse.exchange.protocol.CorrectTransferDecoder;
 import dev.bourse.exchange.protocol.DelistInstrumentDecoder;
 import dev.bourse.exchange.protocol.DepositDecoder;
 import dev.bourse.exchange.protocol.EndDayDecoder;
+import dev.bourse.exchange.protocol.HashBookDecoder;
 import dev.bourse.exchange.protocol.MarkSnapshotDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OpenAccountDecoder;
@@ -70,6 +71,7 @@ final class CommandReader {
     private final SetPriceBandsDecoder setPriceBands = new SetPriceBandsDecoder();
     private final ChangePhaseDecoder changePhase = new ChangePhaseDecoder();
     private final SetMarketHaltDecoder setMarketHalt = new SetMarketHaltDecoder();
+    private final HashBookDecoder hashBook = new HashBookDecoder();
     private final DelistInstrumentDecoder delistInstrument = new DelistInstrumentDecoder();
     private final PlaceOrderDecoder placeOrder = new PlaceOrderDecoder();
     private final ReplaceOrderDecoder replaceOrder = new ReplaceOrderDecoder();
@@ -156,6 +158,8 @@ final class CommandReader {
                 market.changePhase(changePhase.wrap(buffer, at, blockLength, version), subject);
             case SetMarketHaltDecoder.TEMPLATE_ID ->
                 market.setHalt(setMarketHalt.wrap(buffer, at, blockLength, version), subject);
+            case HashBookDecoder.TEMPLATE_ID ->
+                market.hashBook(hashBook.wrap(buffer, at, blockLength, version), subject);
             case DelistInstrumentDecoder.TEMPLATE_ID ->
                 market.delist(delistInstrument.wrap(buffer, at, blockLength, version), subject);
             case CancelAllOfAccountDecoder.TEMPLATE_ID ->
@@ -238,6 +242,7 @@ final class CommandReader {
             case SetPriceBandsDecoder.TEMPLATE_ID -> SetPriceBandsDecoder.BLOCK_LENGTH;
             case ChangePhaseDecoder.TEMPLATE_ID -> ChangePhaseDecoder.BLOCK_LENGTH;
             case SetMarketHaltDecoder.TEMPLATE_ID -> SetMarketHaltDecoder.BLOCK_LENGTH;
+            case HashBookDecoder.TEMPLATE_ID -> HashBookDecoder.BLOCK_LENGTH;
             case DelistInstrumentDecoder.TEMPLATE_ID -> DelistInstrumentDecoder.BLOCK_LENGTH;
             case CancelAllOfAccountDecoder.TEMPLATE_ID -> CancelAllOfAccountDecoder.BLOCK_LENGTH;
             case CancelAllOfInstrumentDecoder.TEMPLATE_ID -> CancelAllOfInstrumentDecoder.BLOCK_LENGTH;

@@ -10,6 +10,7 @@ import dev.bourse.exchange.protocol.AddInstrumentDecoder;
 import dev.bourse.exchange.protocol.ChangePhaseDecoder;
 import dev.bourse.exchange.protocol.DelistInstrumentDecoder;
 import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.HashBookDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.SetCapacitiesDecoder;
 import dev.bourse.exchange.protocol.SetFeesDecoder;
@@ -190,6 +191,15 @@ final class MarketCommands {
         boolean before = state.phases.isHalted();
         int changed = halt == before ? 0 : halt ? state.phases.halt() : state.phases.resume();
         outputs.marketHaltSet(changed, halt, before);
+        return RejectReason.NULL_VAL;
+    }
+
+    RejectReason hashBook(HashBookDecoder command, CommandSubject subject) {
+        Instrument instrument = find(command.instrumentId(), subject);
+        if (instrument == null) {
+            return notFoundReason(subject);
+        }
+        outputs.bookHashed(instrument);
         return RejectReason.NULL_VAL;
     }
 

@@ -1,8 +1,10 @@
 package dev.bourse.exchange.core;
 
+import dev.bourse.exchange.matching.LevelHash;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.protocol.AssetAddedEncoder;
 import dev.bourse.exchange.protocol.AuctionUncrossedEncoder;
+import dev.bourse.exchange.protocol.BookHashedEncoder;
 import dev.bourse.exchange.protocol.CapacitiesSetEncoder;
 import dev.bourse.exchange.protocol.FeesSetEncoder;
 import dev.bourse.exchange.protocol.Flag;
@@ -27,6 +29,9 @@ final class MarketOutputs {
     private final PhaseChangedEncoder phaseChanged = new PhaseChangedEncoder();
     private final AuctionUncrossedEncoder uncrossed = new AuctionUncrossedEncoder();
     private final MarketHaltSetEncoder marketHaltSet = new MarketHaltSetEncoder();
+    private final BookHashedEncoder bookHashed = new BookHashedEncoder();
+    private final LevelHash topHash = new LevelHash(LevelHash.TOP);
+    private final LevelHash deepHash = new LevelHash(LevelHash.DEEP);
     private final InstrumentDelistedEncoder delisted = new InstrumentDelistedEncoder();
     private final CapacitiesSetEncoder capacitiesSet = new CapacitiesSetEncoder();
 
@@ -171,6 +176,20 @@ final class MarketOutputs {
                 .orders(orders);
         numbering.buffer.putInt(delisted.offset() + InstrumentDelistedEncoder.paddingEncodingOffset(), 0);
         numbering.send(InstrumentDelistedEncoder.BLOCK_LENGTH);
+    }
+
+    void bookHashed(Instrument instrument) {
+        bookHashed
+                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
+                .outputNumber(numbering.next())
+                .commandNumber(numbering.commandNumber)
+                .timestamp(numbering.timestamp)
+                .correlationId(numbering.correlationId)
+                .instrumentId(instrument.id)
+                .topHash(topHash.of(instrument.book))
+                .deepHash(deepHash.of(instrument.book))
+                .padding(0);
+        numbering.send(BookHashedEncoder.BLOCK_LENGTH);
     }
 
     void uncrossed(int instrumentId, long price, long quantity) {

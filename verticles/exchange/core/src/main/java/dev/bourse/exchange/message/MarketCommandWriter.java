@@ -8,6 +8,7 @@ import dev.bourse.exchange.protocol.DayOverride;
 import dev.bourse.exchange.protocol.DelistInstrumentEncoder;
 import dev.bourse.exchange.protocol.EndDayEncoder;
 import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.HashBookEncoder;
 import dev.bourse.exchange.protocol.MarkSnapshotEncoder;
 import dev.bourse.exchange.protocol.MessageHeaderEncoder;
 import dev.bourse.exchange.protocol.OverrideDayEncoder;
@@ -42,6 +43,7 @@ public final class MarketCommandWriter {
     private final SetFeesEncoder setFees = new SetFeesEncoder();
     private final SetPriceBandsEncoder setPriceBands = new SetPriceBandsEncoder();
     private final SetMarketHaltEncoder setMarketHalt = new SetMarketHaltEncoder();
+    private final HashBookEncoder hashBook = new HashBookEncoder();
     private final DelistInstrumentEncoder delistInstrument = new DelistInstrumentEncoder();
     private final ChangePhaseEncoder changePhase = new ChangePhaseEncoder();
     private final CancelAllOfInstrumentEncoder cancelAllOfInstrument = new CancelAllOfInstrumentEncoder();
@@ -169,6 +171,14 @@ public final class MarketCommandWriter {
                 .correlationId(correlationId)
                 .halted(halted);
         return HEADER + SetMarketHaltEncoder.BLOCK_LENGTH;
+    }
+
+    /** Hashes the best levels of an instrument's book. */
+    public int hashBook(long correlationId, int instrumentId) {
+        hashBook.wrapAndApplyHeader(buffer, 0, header)
+                .correlationId(correlationId)
+                .instrumentId(instrumentId);
+        return HEADER + HashBookEncoder.BLOCK_LENGTH;
     }
 
     /** Delists an instrument permanently. */

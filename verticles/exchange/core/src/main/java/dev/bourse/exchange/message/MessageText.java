@@ -8,6 +8,7 @@ import dev.bourse.exchange.protocol.AddInstrumentDecoder;
 import dev.bourse.exchange.protocol.AllCancelledDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.AuctionUncrossedDecoder;
+import dev.bourse.exchange.protocol.BookHashedDecoder;
 import dev.bourse.exchange.protocol.CalendarSetDecoder;
 import dev.bourse.exchange.protocol.CancelAllOfAccountDecoder;
 import dev.bourse.exchange.protocol.CancelAllOfInstrumentDecoder;
@@ -22,6 +23,7 @@ import dev.bourse.exchange.protocol.DelistInstrumentDecoder;
 import dev.bourse.exchange.protocol.EndDayDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.FeesSetDecoder;
+import dev.bourse.exchange.protocol.HashBookDecoder;
 import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
 import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
 import dev.bourse.exchange.protocol.InstrumentLimitsSetDecoder;
@@ -76,6 +78,7 @@ public final class MessageText {
     private final SetPriceBandsDecoder setPriceBands = new SetPriceBandsDecoder();
     private final ChangePhaseDecoder changePhase = new ChangePhaseDecoder();
     private final SetMarketHaltDecoder setMarketHalt = new SetMarketHaltDecoder();
+    private final HashBookDecoder hashBook = new HashBookDecoder();
     private final DelistInstrumentDecoder delistInstrument = new DelistInstrumentDecoder();
     private final PlaceOrderDecoder placeOrder = new PlaceOrderDecoder();
     private final ReplaceOrderDecoder replaceOrder = new ReplaceOrderDecoder();
@@ -101,6 +104,7 @@ public final class MessageText {
     private final PriceBandsSetDecoder priceBandsSet = new PriceBandsSetDecoder();
     private final PhaseChangedDecoder phaseChanged = new PhaseChangedDecoder();
     private final MarketHaltSetDecoder marketHaltSet = new MarketHaltSetDecoder();
+    private final BookHashedDecoder bookHashed = new BookHashedDecoder();
     private final InstrumentDelistedDecoder instrumentDelisted = new InstrumentDelistedDecoder();
     private final OrderAcceptedDecoder orderAccepted = new OrderAcceptedDecoder();
     private final ExecutedDecoder executed = new ExecutedDecoder();
@@ -194,6 +198,8 @@ public final class MessageText {
                 changePhase.wrapAndApplyHeader(buffer, at, header).toString();
             case SetMarketHaltDecoder.TEMPLATE_ID ->
                 setMarketHalt.wrapAndApplyHeader(buffer, at, header).toString();
+            case HashBookDecoder.TEMPLATE_ID ->
+                hashBook.wrapAndApplyHeader(buffer, at, header).toString();
             case DelistInstrumentDecoder.TEMPLATE_ID ->
                 delistInstrument.wrapAndApplyHeader(buffer, at, header).toString();
             default -> "";
@@ -244,6 +250,8 @@ public final class MessageText {
                 phaseChanged.wrapAndApplyHeader(buffer, at, header).toString();
             case MarketHaltSetDecoder.TEMPLATE_ID ->
                 marketHaltSet.wrapAndApplyHeader(buffer, at, header).toString();
+            case BookHashedDecoder.TEMPLATE_ID ->
+                bookHashed.wrapAndApplyHeader(buffer, at, header).toString();
             case InstrumentDelistedDecoder.TEMPLATE_ID ->
                 instrumentDelisted.wrapAndApplyHeader(buffer, at, header).toString();
             case AllCancelledDecoder.TEMPLATE_ID ->

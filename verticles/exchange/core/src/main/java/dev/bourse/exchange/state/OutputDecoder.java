@@ -7,6 +7,7 @@ import dev.bourse.exchange.protocol.AllCancelledDecoder;
 import dev.bourse.exchange.protocol.ApprovalLimitSetDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.AuctionUncrossedDecoder;
+import dev.bourse.exchange.protocol.BookHashedDecoder;
 import dev.bourse.exchange.protocol.CalendarSetDecoder;
 import dev.bourse.exchange.protocol.CapacitiesSetDecoder;
 import dev.bourse.exchange.protocol.DayEndedDecoder;
@@ -72,6 +73,7 @@ public final class OutputDecoder {
     private final DayOverriddenDecoder dayOverridden = new DayOverriddenDecoder();
     private final MarketTransitionDecoder marketTransition = new MarketTransitionDecoder();
     private final RejectedDecoder rejected = new RejectedDecoder();
+    private final BookHashedDecoder bookHashed = new BookHashedDecoder();
     private final SnapshotMarkedDecoder snapshotMarked = new SnapshotMarkedDecoder();
     private final CapacitiesSetDecoder capacitiesSet = new CapacitiesSetDecoder();
 
@@ -172,6 +174,8 @@ public final class OutputDecoder {
                 listener.onMarketTransition(marketTransition.wrapAndApplyHeader(buffer, offset, header));
             case RejectedDecoder.TEMPLATE_ID ->
                 listener.onRejected(rejected.wrapAndApplyHeader(buffer, offset, header));
+            case BookHashedDecoder.TEMPLATE_ID ->
+                listener.onBookHashed(bookHashed.wrapAndApplyHeader(buffer, offset, header));
             case SnapshotMarkedDecoder.TEMPLATE_ID ->
                 listener.onSnapshotMarked(snapshotMarked.wrapAndApplyHeader(buffer, offset, header));
             case CapacitiesSetDecoder.TEMPLATE_ID ->

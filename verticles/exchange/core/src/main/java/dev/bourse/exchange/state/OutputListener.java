@@ -7,6 +7,7 @@ import dev.bourse.exchange.protocol.AllCancelledDecoder;
 import dev.bourse.exchange.protocol.ApprovalLimitSetDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.AuctionUncrossedDecoder;
+import dev.bourse.exchange.protocol.BookHashedDecoder;
 import dev.bourse.exchange.protocol.CalendarSetDecoder;
 import dev.bourse.exchange.protocol.CapacitiesSetDecoder;
 import dev.bourse.exchange.protocol.DayEndedDecoder;
@@ -148,6 +149,9 @@ public interface OutputListener {
 
     /** A command was rejected and changed nothing. */
     default void onRejected(RejectedDecoder event) {}
+
+    /** The core has hashed the best levels of a book. */
+    default void onBookHashed(BookHashedDecoder event) {}
 
     /** Every replica takes a snapshot of the state after this output. */
     default void onSnapshotMarked(SnapshotMarkedDecoder event) {}

@@ -1,0 +1,58 @@
+package dev.bourse.gateway.service;
+
+import dev.bourse.gateway.access.Call;
+import dev.bourse.shared.http.Reply;
+import dev.bourse.shared.http.limit.TokenBucket;
+import dev.bourse.shared.http.limit.TokenBuckets;
+import dev.bourse.shared.time.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Makes the core hash a book, for clients that check their copy. Anybody may ask, and each hash is a command in the
+ * journal. So callers share one hash of a book for a second, and all books together have a limit.
+ */
+public final class BookHashCalls {
+    private static final int HASHES_PER_SECOND = 10;
+    private static final long SHARED_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private record Recent(long nanos, Future<Long> sequence) {}
+
+    private final ExchangeService exchange;
+    private final Clock clock;
+    private final TokenBucket limit;
+    private final Map<Integer, Recent> recent = new HashMap<>();
+
+    public BookHashCalls(ExchangeService exchange, Clock clock) {
+        this.exchange = exchange;
+        this.clock = clock;
+        limit = new TokenBucket(HASHES_PER_SECOND, HASHES_PER_SECOND, clock.nanos());
+    }
+
+    /** Registers the handler of the call. */
+    public void addTo(Calls calls) {
+        calls.put(
+                Call.HASH_BOOK,
+                request -> hash(RiskCalls.instrument(exchange, request).id())
+                        .map(sequence -> Reply.ok(JsonObject.of("sequence", sequence))));
+    }
+
+    private Future<Long> hash(int instrument) {
+        long now = clock.nanos();
+        recent.values().removeIf(hash -> now - hash.nanos() >= SHARED_NANOS);
+        return recent.computeIfAbsent(instrument, absent -> submit(instrument, now))
+                .sequence();
+    }
+
+    private Recent submit(int instrument, long now) {
+        long wait = limit.take(now);
+        if (wait > 0) {
+            throw TokenBuckets.refusal(wait);
+        }
+        return new Recent(
+                now, exchange.execute(exchange.commands().hashBook(instrument)).map(answer -> answer.lastOutput()));
+    }
+}
