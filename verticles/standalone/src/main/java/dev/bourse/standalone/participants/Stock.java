@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 
 /**
  * A listed stock. It trades against {@link #CURRENCY} with a tick size of one cent and a lot size of one share.
@@ -50,9 +51,12 @@ record Stock(int index, String symbol, long openingTicks) {
         return isFeatured() ? 40 : 13;
     }
 
-    /** Returns the ticks between two quotes. */
+    /** Returns the ticks between two quotes: a round number of about five basis points. */
     long spacing() {
-        return Math.max(1, openingTicks / 2_000);
+        return LongStream.of(10, 5, 2)
+                .filter(ticks -> ticks <= openingTicks / 1_500)
+                .findFirst()
+                .orElse(1);
     }
 
     Company company() {
