@@ -1,6 +1,7 @@
 import './kit/kit.css';
 import './shell/shell.css';
 import './workspace/workspace.css';
+import { mountAccountBar } from './account/account-bar.ts';
 import { PANELS } from './panels.ts';
 import { publish } from './shell/diagnostics.ts';
 import { byId } from './shell/dom.ts';
@@ -36,6 +37,7 @@ void loadServices().then(start);
 function start(): void {
   followAddress();
   mountSummary(byId('summary'));
+  mountAccountBar(byId('account'));
 
   const workspace = new Workspace(byId('workspace'), offeredPanels());
   const named = query.get('panels') ?? query.get('panel');

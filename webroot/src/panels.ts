@@ -25,6 +25,53 @@ export const PANELS: readonly PanelType[] = [
   // Charts and signals
 
   // The account
+  {
+    id: 'ticket',
+    title: 'Ticket',
+    group: 'Trading',
+    needs: 'trading',
+    linked: true,
+    key: 'o',
+    load: () => import('./ticket/ticket-panel.ts'),
+  },
+  {
+    id: 'orders',
+    title: 'Orders',
+    group: 'Trading',
+    needs: 'trading',
+    linked: true,
+    load: () => import('./orders/orders-panel.ts'),
+  },
+  {
+    id: 'fills',
+    title: 'Fills',
+    group: 'Trading',
+    needs: 'trading',
+    linked: true,
+    load: () => import('./orders/fills-panel.ts'),
+  },
+  {
+    id: 'positions',
+    title: 'Positions',
+    group: 'Trading',
+    needs: 'trading',
+    linked: true,
+    load: () => import('./positions/positions-panel.ts'),
+  },
+  {
+    id: 'balances',
+    title: 'Balances',
+    group: 'Trading',
+    needs: 'trading',
+    load: () => import('./balances/balances-panel.ts'),
+  },
+  {
+    id: 'transfers',
+    title: 'Transfers',
+    group: 'Trading',
+    needs: 'trading',
+    load: () => import('./balances/transfers-panel.ts'),
+  },
 
   // Chat and news
 

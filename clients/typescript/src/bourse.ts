@@ -5,7 +5,8 @@ import { followBooks, followEvents, followTrades } from './loops.ts';
 import { MarketStream, type MarketStreamListener } from './market-stream.ts';
 import type { BatchCommand, BatchResult, OrderPreview } from './order-types.ts';
 import { Preferences } from './preferences.ts';
-import { pathOf, Problem, request, type Query } from './request.ts';
+import type { Portfolio, Position } from './position-types.ts';
+import { PAGE_HEADER, pathOf, Problem, request, type Query } from './request.ts';
 import { Retry } from './retry.ts';
 import { Session } from './session.ts';
 import { randomId, sign, type Signature } from './signature.ts';
@@ -19,7 +20,6 @@ import type {
   Order,
   OrderAnswer,
   OrderBook,
-  Position,
   Trade,
 } from './types.ts';
 
@@ -30,6 +30,7 @@ export type { MarketStream, MarketStreamListener, Wanted } from './market-stream
 export type * from './order-types.ts';
 export { pathOf, Problem, type Query } from './request.ts';
 export { randomId } from './signature.ts';
+export type * from './position-types.ts';
 export type * from './types.ts';
 
 const BEARER = 'Bearer ';
@@ -45,6 +46,8 @@ export interface Options {
   readonly secret?: string;
   /** A call is repeated for up to this number of seconds if that is safe. The default is 30. */
   readonly timeout?: number;
+  /** Keeps the session in a cookie for `session.resume`. The page must have the origin of the server. */
+  readonly cookie?: boolean;
   /** Called if the session of a user who signed in by `session.signIn` has ended. */
   readonly ended?: () => void;
 }
@@ -77,12 +80,13 @@ export class Bourse {
     if (!/^https?:/.test(url)) {
       throw new TypeError(`url: '${url}' is not allowed; allowed is an address such as http://localhost:8080`);
     }
-    const { user, password, ended } = options;
+    const { user, password, ended, cookie } = options;
+    const page = cookie === true ? { [PAGE_HEADER]: new URL(url).origin } : {};
     this.url = url;
     this.options = options;
     this.clock = clock;
     this.session = new Session(
-      (method, path, body, token) => request(this.urlOf(path), method, textOf(body), bearer(token)),
+      (method, path, body, token) => request(this.urlOf(path), method, textOf(body), { ...page, ...bearer(token) }),
       clock,
       user === undefined || password === undefined ? undefined : { user, password },
       ended ?? (() => undefined),
@@ -189,9 +193,14 @@ export class Bourse {
     return (await this.call<{ orders: readonly Order[] }>('GET', pathOf('/v1/orders', query))).orders;
   }
 
-  /** What the account traded and has open, by instrument. */
+  /** What the account holds, has earned and has open, by instrument. */
   async positions(): Promise<readonly Position[]> {
-    return (await this.call<{ positions: readonly Position[] }>('GET', '/v1/positions')).positions;
+    return (await this.portfolio()).positions;
+  }
+
+  /** The positions, with equity and profit of the whole account. */
+  async portfolio(): Promise<Portfolio> {
+    return this.call('GET', '/v1/positions');
   }
 
   /** What happens to the orders of the account, each event once: from now on, or after a sequence. */

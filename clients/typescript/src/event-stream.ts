@@ -2,7 +2,7 @@ import { ReconnectingChannel, type Message, type OpenChannel } from './channel.t
 import type { Clock } from './clock.ts';
 import { Problem, problemOf } from './request.ts';
 import type { Signature } from './signature.ts';
-import type { AccountEvent } from './types.ts';
+import type { AccountEvent, NewOrder, OrderAnswer } from './types.ts';
 
 const SESSION_ENDED = 4002;
 const NOT_LOGGED_IN = 4001;
@@ -41,6 +41,12 @@ export class EventStream {
   private readonly listener: EventStreamListener;
   private readonly channel: ReconnectingChannel;
   private token: string | undefined;
+  private isLive = false;
+  /** Whether the server expects signs of life, because orders depend on this connection. */
+  private mustPing = false;
+  private requests = 0;
+  /** Requests without an answer, by id. */
+  private readonly waiting = new Map<string, (result: Message | Problem) => void>();
 
   constructor(open: OpenChannel, clock: Clock, access: Access, listener: EventStreamListener) {
     this.access = access;
@@ -53,7 +59,7 @@ export class EventStream {
           this.access.rejected(this.token);
         }
       },
-      released: () => this.listener.live?.(false),
+      released: () => this.released(),
     });
   }
 
@@ -71,7 +77,47 @@ export class EventStream {
     this.sequence = undefined;
   }
 
+  /** Places an order that the exchange cancels when the present connection ends. */
+  async placeUntilDisconnect(order: NewOrder): Promise<OrderAnswer> {
+    await this.request({ type: 'cancel-on-disconnect' });
+    this.mustPing = true;
+    return (await this.request({ type: 'call', call: 'placeOrder', body: order })) as unknown as OrderAnswer;
+  }
+
+  private async request(message: object): Promise<Message> {
+    if (!this.isLive) {
+      throw new Problem(0, 'connection-lost', 'There is no connection. Nothing was sent.');
+    }
+    const id = String(++this.requests);
+    const result = await new Promise<Message | Problem>((settle) => {
+      this.waiting.set(id, settle);
+      this.channel.send({ ...message, id });
+    });
+    this.waiting.delete(id);
+    if (result instanceof Problem) {
+      throw result;
+    }
+    return result;
+  }
+
+  private released(): void {
+    this.isLive = this.mustPing = false;
+    this.waiting.forEach((settle) =>
+      settle(new Problem(504, 'unknown-outcome', 'The connection ended without an answer.')),
+    );
+    this.listener.live?.(false);
+  }
+
   private received(message: Message): void {
+    const settle = this.waiting.get(message['id'] as string);
+    if (settle !== undefined) {
+      settle(
+        message['type'] === 'problem'
+          ? problemOf(message['problem'].status as number, message['problem'])
+          : message['body'],
+      );
+      return;
+    }
     switch (message['type']) {
       case 'event':
         this.take(message as unknown as AccountEvent);
@@ -83,6 +129,9 @@ export class EventStream {
         this.failed(problemOf(message['problem'].status as number, message['problem']));
         break;
       case 'heartbeat':
+        if (this.mustPing) {
+          this.channel.send({ type: 'ping' });
+        }
         if (this.token !== undefined) {
           void this.login('renewed');
         }
@@ -106,6 +155,7 @@ export class EventStream {
     } else if (id === 'subscribe') {
       this.sequence ??= after as number;
       this.channel.resetBackoff();
+      this.isLive = true;
       this.listener.live?.(true);
     }
   }

@@ -1,5 +1,8 @@
 const TIMEOUT = 15_000;
 
+/** The header that asks the gateway to keep the session in a cookie. */
+export const PAGE_HEADER = 'bourse-page';
+
 /**
  * An error of the API. `code` is stable, `message` is a sentence for people, and `field` names the wrong field if there
  * is one. The status is 0 if there was no answer.
@@ -42,7 +45,7 @@ export function pathOf(path: string, query: Query): string {
   return `${path}?${new URLSearchParams(parameters)}`;
 }
 
-/** Sends one request and returns its answer. Cookies are never sent. Throws a Problem if it fails. */
+/** Sends one request and returns its answer. Throws a Problem if it fails. */
 export async function request(
   url: URL,
   method: string,
@@ -63,7 +66,7 @@ export async function request(
       },
       ...(body === undefined ? {} : { body }),
       cache: 'no-store',
-      credentials: 'omit',
+      credentials: PAGE_HEADER in headers ? 'same-origin' : 'omit',
       signal: signal === undefined ? timeout : AbortSignal.any([signal, timeout]),
     });
     text = await response.text();

@@ -1,13 +1,17 @@
 import type { Clock } from './clock.ts';
 import { Problem } from './request.ts';
+import type { Role } from './types.ts';
 
 /** Part of the lifetime of the tokens after which they are renewed. */
 const RENEW_AT = 0.75;
 const RENEW_AGAIN_AFTER = 3_000;
 
 interface Tokens {
+  readonly user: string;
+  readonly role: Role;
   readonly accessToken: string;
-  readonly refreshToken: string;
+  /** Absent if it is in a cookie. */
+  readonly refreshToken?: string;
   readonly expiresIn: number;
 }
 
@@ -20,11 +24,10 @@ export interface Credentials {
 export type Send = (method: string, path: string, body?: unknown, token?: string) => Promise<unknown>;
 
 /**
- * The tokens of a user, in memory only. They are renewed when they are needed. With credentials, the session signs in
+ * The tokens of a user. They are renewed when they are needed. With credentials, the session signs in
  * by itself. Without them, the user signs in, and `ended` is called if the session cannot be renewed.
  */
 export class Session {
-  user = '';
   /** Changes with each sign-in and sign-out. Calls of an earlier session are neither repeated nor answered. */
   epoch = 0;
 
@@ -44,19 +47,44 @@ export class Session {
     this.ended = ended;
   }
 
+  /** Empty if nobody is signed in. */
+  get user(): string {
+    return this.tokens?.user ?? '';
+  }
+
+  get role(): Role | undefined {
+    return this.tokens?.role;
+  }
+
   get isOpen(): boolean {
     return this.tokens !== undefined;
   }
 
   /** Signs in. The password is not stored. */
   async signIn(user: string, password: string): Promise<void> {
-    this.begin(user, (await this.send('POST', '/v1/session', { user, password })) as Tokens);
+    this.begin((await this.send('POST', '/v1/session', { user, password })) as Tokens);
   }
 
   /** Creates a demo account with play money and signs in. */
   async signInAsDemo(): Promise<void> {
-    const demo = (await this.send('POST', '/v1/demo')) as Tokens & { readonly user: string };
-    this.begin(demo.user, demo);
+    this.begin((await this.send('POST', '/v1/demo')) as Tokens);
+  }
+
+  /** Continues the session in the cookie. Returns false if the user has signed in or out in the meantime. */
+  async resume(): Promise<boolean> {
+    const { epoch } = this;
+    const tokens = (await this.send('PUT', '/v1/session', {})) as Tokens;
+    if (epoch !== this.epoch) {
+      return false;
+    }
+    this.begin(tokens);
+    return true;
+  }
+
+  /** Deletes the tokens. The session goes on at the server. */
+  forget(): void {
+    this.epoch++;
+    this.tokens = undefined;
   }
 
   /** Deletes the tokens, then ends the session at the server. */
@@ -94,6 +122,9 @@ export class Session {
     const before = this.tokens;
     try {
       const tokens = await this.exchange(before);
+      if (before !== undefined && tokens.user !== before.user) {
+        throw new Problem(401, 'signed-out', 'Another user has signed in with this browser.');
+      }
       if (this.tokens === before) {
         this.take(tokens);
       }
@@ -128,9 +159,8 @@ export class Session {
     return (await this.send('POST', '/v1/session', this.credentials)) as Tokens;
   }
 
-  private begin(user: string, tokens: Tokens): void {
+  private begin(tokens: Tokens): void {
     this.epoch++;
-    this.user = user;
     this.take(tokens);
   }
 
@@ -139,12 +169,6 @@ export class Session {
     this.tokens = tokens;
     this.renewAt = this.clock.now() + RENEW_AT * lifetime;
     this.expiresAt = this.clock.now() + lifetime;
-  }
-
-  private forget(): void {
-    this.epoch++;
-    this.tokens = undefined;
-    this.user = '';
   }
 }
 

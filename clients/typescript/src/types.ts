@@ -3,6 +3,7 @@
  * Numbers are decimal texts. Times are microseconds since 1970 UTC.
  */
 
+export type Role = 'trader' | 'operator' | 'auditor';
 export type Side = 'buy' | 'sell';
 export type OrderType = 'limit' | 'market' | 'stop' | 'stop-limit' | 'oco';
 export type TimeInForce = 'gtc' | 'day' | 'gtd' | 'ioc' | 'fok' | 'fok-budget';
@@ -14,6 +15,8 @@ export interface Instrument {
   /** Absent if prices are not decimal numbers. */
   readonly tickSize?: string;
   readonly lotSize: string;
+  readonly makerFeeBps?: number;
+  readonly takerFeeBps?: number;
 }
 
 /** An instrument with the statistics of the day. Prices are absent before the first trade. */
@@ -88,6 +91,7 @@ export interface OrderAnswer {
   readonly filledQuantity?: string;
   readonly remainingQuantity?: string;
   readonly status?: 'new' | 'filled' | 'cancelled';
+  readonly averagePrice?: string;
   readonly cancelReason?: string;
   readonly repeated?: boolean;
 }
@@ -133,18 +137,6 @@ export interface Transfer {
   readonly reason?: string;
   /** Id of the transfer that this one corrects. */
   readonly corrects?: string;
-}
-
-export interface Position {
-  readonly symbol: string;
-  readonly quantity: string;
-  readonly boughtQuantity: string;
-  readonly boughtValue: string;
-  readonly soldQuantity: string;
-  readonly soldValue: string;
-  readonly openBuyQuantity: string;
-  readonly openSellQuantity: string;
-  readonly fees: string;
 }
 
 interface OfOrder {

@@ -39,7 +39,13 @@ class Scene {
 
   private next(): object {
     this.tokens++;
-    return { accessToken: `a${this.tokens}`, refreshToken: `r${this.tokens}`, expiresIn: 300 };
+    return {
+      user: 'alice',
+      role: 'trader',
+      accessToken: `a${this.tokens}`,
+      refreshToken: `r${this.tokens}`,
+      expiresIn: 300,
+    };
   }
 }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { Blotter, filled, MOST_EXECUTIONS, MOST_ORDERS } from '../../src/trading/blotter.ts';
+import { Blotter, filled, MOST_EXECUTIONS, MOST_ORDERS } from '../../src/account/blotter.ts';
 import type { AccountEvent, Execution, Order } from '../../../clients/typescript/src/bourse.ts';
 
 const COMMON = { time: 1_000, clientOrderId: '1', symbol: 'AERO01', side: 'buy' } as const;
@@ -47,8 +47,16 @@ function executed(sequence: number, orderId: string, remainingQuantity: string):
   return { ...COMMON, ...execution(sequence, orderId), event: 'executed', remainingQuantity };
 }
 
-function replaced(sequence: number, orderId: string, price: string): AccountEvent {
-  return { ...COMMON, event: 'replaced', sequence, orderId, price, quantity: '8', remainingQuantity: '4' };
+function replaced(sequence: number, orderId: string, price?: string): AccountEvent {
+  return {
+    ...COMMON,
+    event: 'replaced',
+    sequence,
+    orderId,
+    ...(price && { price }),
+    quantity: '8',
+    remainingQuantity: '4',
+  };
 }
 
 function cancelled(sequence: number, orderId: string): AccountEvent {
@@ -79,7 +87,7 @@ describe('the blotter', () => {
   it('removes a cancelled order, and the price of an order that no longer has one', () => {
     const blotter = new Blotter();
     blotter.load([order('7'), order('8')], false, []);
-    blotter.apply(replaced(1, '8', '0'));
+    blotter.apply(replaced(1, '8'));
     blotter.apply(cancelled(2, '7'));
     assert.deepEqual([...blotter.orders.keys()], ['8']);
     assert.equal(blotter.orders.get('8')?.price, undefined);

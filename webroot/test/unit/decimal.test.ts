@@ -12,8 +12,8 @@ import {
   text,
   times,
   trimmed,
-} from '../../src/trading/decimal.ts';
-import type { Decimal } from '../../src/trading/decimal.ts';
+} from '../../src/format/decimal.ts';
+import type { Decimal } from '../../src/format/decimal.ts';
 
 function of(number: string): Decimal {
   return parse(number) as Decimal;

@@ -1,109 +1,141 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { check, has, orderOf, sentenceOf, TIMES, valueOf, type Draft } from '../../src/trading/ticket.ts';
+import { faultOf } from '../../src/account/entered-number.ts';
+import {
+  check,
+  EMPTY,
+  forNewInstrument,
+  has,
+  orderOf,
+  sized,
+  timeInForce,
+  type Draft,
+} from '../../src/ticket/draft.ts';
 
-const AERO = { symbol: 'AERO01', base: 'AERO01', quote: 'USD', tickSize: '0.05', lotSize: '0.1' };
+const AERO = { symbol: 'AERO01', base: 'AERO01', quote: 'USD', tickSize: '0.05', lotSize: '0.1', takerFeeBps: 10 };
+const NOW = Date.UTC(2026, 10, 22);
+const BUY = { symbol: 'AERO01', side: 'buy', quantity: '10' };
 
-function draft(of: Partial<Draft> = {}): Draft {
-  return {
-    side: 'buy',
-    orderType: 'limit',
-    timeInForce: 'gtc',
-    quantity: '10',
-    price: '25.10',
-    stopPrice: '',
-    displayQuantity: '',
-    expireTime: '',
-    postOnly: false,
-    ...of,
-  };
+function draft(values: Draft['values'] = {}, of: Partial<Draft> = {}): Draft {
+  return { ...EMPTY, ...of, values: { quantity: '10', price: '25.10', ...values } };
 }
+
+const order = (...of: Parameters<typeof draft>): object => orderOf(draft(...of), 'AERO01');
+const faults = (...of: Parameters<typeof draft>): object => check(draft(...of), AERO, NOW);
 
 describe('the order ticket', () => {
   it('sends exact numbers, and only the fields of the order type', () => {
-    const noise = { stopPrice: '24', displayQuantity: '2', expireTime: '2026-11-22T16:00', postOnly: true };
+    const values = { stopPrice: '24', displayQuantity: '2', expireTime: '2026-11-22T16:00', takeProfitPrice: '30' };
 
-    assert.deepEqual(orderOf(draft({ quantity: ' 10.5 ', displayQuantity: '2', postOnly: true }), AERO, '17'), {
-      symbol: 'AERO01',
-      side: 'buy',
+    assert.deepEqual(order({ ...values, quantity: ' 1,000.5 ' }, { postOnly: true }), {
+      ...BUY,
       orderType: 'limit',
       timeInForce: 'gtc',
-      quantity: '10.5',
+      quantity: '1000.5',
       price: '25.10',
       displayQuantity: '2',
       postOnly: true,
-      clientOrderId: '17',
     });
-    assert.deepEqual(orderOf(draft({ ...noise, orderType: 'market', timeInForce: 'ioc' }), AERO, '18'), {
-      symbol: 'AERO01',
-      side: 'buy',
+    assert.deepEqual(order(values, { kind: 'market', postOnly: true, cancelOnDisconnect: true }), {
+      ...BUY,
       orderType: 'market',
       timeInForce: 'ioc',
-      quantity: '10',
-      clientOrderId: '18',
     });
-    const stop = draft({ ...noise, side: 'sell', orderType: 'stop-limit', timeInForce: 'gtd' });
-    assert.deepEqual(orderOf(stop, AERO, '19'), {
-      symbol: 'AERO01',
+    assert.deepEqual(
+      order(values, { side: 'sell', kind: 'stop-limit', times: { 'stop-limit': 'gtd' }, bracket: true }),
+      {
+        ...BUY,
+        side: 'sell',
+        orderType: 'stop-limit',
+        timeInForce: 'gtd',
+        price: '25.10',
+        stopPrice: '24',
+        displayQuantity: '2',
+        expireTime: String(Date.UTC(2026, 10, 22, 16) * 1_000),
+      },
+    );
+  });
+
+  it('sends a trail in percent as basis points', () => {
+    assert.deepEqual(order({ trailingBps: '1.15', trailingDistance: '3' }, { side: 'sell', kind: 'trailing' }), {
+      ...BUY,
       side: 'sell',
-      orderType: 'stop-limit',
-      timeInForce: 'gtd',
-      quantity: '10',
-      price: '25.10',
-      stopPrice: '24',
-      displayQuantity: '2',
-      expireTime: String(Date.UTC(2026, 10, 22, 16) * 1_000),
-      clientOrderId: '19',
+      orderType: 'stop',
+      timeInForce: 'ioc',
+      trailingBps: 115,
     });
+  });
+
+  it('sends a budget in place of the limit', () => {
+    assert.deepEqual(order({ funds: '260' }, { times: { limit: 'fok-budget' } }), {
+      ...BUY,
+      orderType: 'limit',
+      timeInForce: 'fok-budget',
+      funds: '260',
+    });
+  });
+
+  it('remembers the time in force for each order type', () => {
+    const of = (kind: Draft['kind']): string => timeInForce(draft({}, { kind, times: { limit: 'day' } }));
+    assert.deepEqual([of('market'), of('limit'), of('stop-limit')], ['ioc', 'day', 'gtc']);
+  });
+
+  it('keeps the size for another instrument, and no price', () => {
+    const before = draft({ amount: '500', stopPrice: '24', stopLossPrice: '20', trailingDistance: '1', funds: '9' });
+    assert.deepEqual(forNewInstrument(before).values, { quantity: '10', amount: '500' });
   });
 
   it('has a highest price for a buy stop order, and no price for a sell stop order', () => {
-    assert.ok(has('price', draft({ orderType: 'stop', timeInForce: 'ioc' })));
-    assert.ok(!has('price', draft({ orderType: 'stop', timeInForce: 'ioc', side: 'sell' })));
+    assert.ok(has('price', draft({}, { kind: 'stop' })));
+    assert.ok(!has('price', draft({}, { kind: 'stop', side: 'sell' })));
   });
 
-  it('finds the error of each field', () => {
-    assert.deepEqual(check(draft(), AERO), {});
-    assert.deepEqual(check(draft({ quantity: '', price: '25.11' }), AERO), {
+  it('finds the error of each field, and ignores hidden fields', () => {
+    assert.deepEqual(faults({ price: 'x', stopPrice: 'y' }, { kind: 'market' }), {});
+    assert.deepEqual(faults({ quantity: '', price: '25.11' }), {
       quantity: 'Required',
       price: 'Must be a multiple of 0.05',
     });
-    assert.deepEqual(check(draft({ quantity: '1e3', price: '-25' }), AERO), {
-      quantity: 'Must be a multiple of 0.1',
-      price: 'Must be a multiple of 0.05',
-    });
-    assert.deepEqual(check(draft({ orderType: 'stop-limit', stopPrice: '0', timeInForce: 'gtd' }), AERO), {
-      stopPrice: 'Must be a multiple of 0.05',
-      expireTime: 'Required',
-    });
-    assert.deepEqual(check(draft({ displayQuantity: '10.1' }), AERO), {
-      displayQuantity: 'Must not be more than the quantity',
+    assert.deepEqual(faults({}, { times: { limit: 'gtd' } }), { expireTime: 'Required' });
+    assert.deepEqual(faults({ expireTime: '2026-11-21T16:00' }, { times: { limit: 'gtd' } }), {
+      expireTime: 'Must be in the future',
     });
   });
 
-  it('ignores hidden fields', () => {
-    assert.deepEqual(check(draft({ orderType: 'market', timeInForce: 'ioc', price: 'x', stopPrice: 'y' }), AERO), {});
-  });
-
-  it('has the allowed times in force of each order type', () => {
-    assert.deepEqual(TIMES, {
-      limit: ['gtc', 'day', 'gtd', 'ioc', 'fok'],
-      market: ['ioc', 'fok'],
-      stop: ['ioc'],
-      'stop-limit': ['gtc', 'day', 'gtd', 'ioc'],
+  it('finds fields that contradict each other', () => {
+    assert.deepEqual(faults({ displayQuantity: '10.1' }), { displayQuantity: 'Must not be more than the quantity' });
+    assert.deepEqual(faults({ stopPrice: '26' }, { kind: 'oco', side: 'sell' }), {
+      stopPrice: 'Must be below the limit',
+    });
+    assert.deepEqual(faults({}, { bracket: true }), { stopLossPrice: 'Required' });
+    assert.deepEqual(faults({ takeProfitPrice: '20', stopLossPrice: '30' }, { bracket: true }), {
+      takeProfitPrice: 'Must be above the limit',
+      stopLossPrice: 'Must be below the limit',
     });
   });
 
-  it('describes the order with its exact value', () => {
-    assert.equal(
-      sentenceOf(draft({ postOnly: true }), AERO),
-      'Buy 10 AERO01, at 25.10 or better, good till cancelled, post-only. Value: 251.00 USD, without fees.',
-    );
-    assert.equal(
-      sentenceOf(draft({ side: 'sell', orderType: 'stop', timeInForce: 'ioc', stopPrice: '24.50' }), AERO),
-      'Sell 10 AERO01, when the price reaches 24.50, immediate or cancel.',
-    );
-    assert.equal(valueOf(draft({ quantity: '900719925474099.3' })), '22608070129399892.43');
-    assert.equal(valueOf(draft({ price: '' })), undefined);
+  it('sizes an order by the balance, in whole lots and with room for the fee', () => {
+    assert.equal(sized(draft({ price: '25' }), AERO, '1000.00', 100).values.quantity, '39.9');
+    assert.equal(sized(draft({}, { side: 'sell' }), AERO, '7.5', 50).values.quantity, '3.7');
+    const market = sized(draft({}, { kind: 'market' }), AERO, '1000.03', 25);
+    assert.deepEqual([market.size, market.values.amount], ['amount', '250.00']);
   });
+});
+
+describe('a typed quantity', () => {
+  const cases = {
+    '1,000': undefined,
+    '5.': undefined,
+    abc: 'Enter a number',
+    '1e3': 'Enter a number',
+    '1,00,0': 'Enter a number',
+    '1,5': 'Use a point for decimals',
+    '0,500': 'Use a point for decimals',
+    '.5': 'Must be a whole number',
+    '-25': 'Must be above 0',
+    '0': 'Must be above 0',
+  };
+  for (const [input, fault] of Object.entries(cases)) {
+    it(`${input}: ${fault ?? 'is valid'}`, () => assert.equal(faultOf(input, '1'), fault));
+  }
 });

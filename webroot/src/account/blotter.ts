@@ -1,5 +1,5 @@
 import type { AccountEvent, Execution, Order } from '../../../clients/typescript/src/bourse.ts';
-import { compare, isZero, minus, parse, text } from './decimal.ts';
+import { compare, isZero, minus, parse, text } from '../format/decimal.ts';
 
 export const MOST_ORDERS = 500;
 export const MOST_EXECUTIONS = 200;
@@ -38,20 +38,18 @@ export class Blotter {
         break;
       case 'replaced':
         if (order !== undefined) {
-          const { quantity, remainingQuantity } = event;
-          const { price, ...rest } = order;
-          this.orders.set(order.id, {
-            ...rest,
-            quantity,
-            remainingQuantity,
-            ...(isZero(event.price ?? '0') ? {} : { price: event.price }),
-          });
+          const { event: _, sequence, time, orderId, automatic, ...changed } = event;
+          const { price, ...unchanged } = order;
+          this.orders.set(order.id, { ...unchanged, ...changed });
         }
         break;
       case 'cancelled':
         this.orders.delete(event.orderId);
         break;
       case 'triggered':
+        if (order !== undefined) {
+          this.orders.set(order.id, { ...order, triggered: true });
+        }
         break;
     }
   }

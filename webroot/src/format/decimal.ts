@@ -6,6 +6,8 @@ export interface Decimal {
   readonly decimals: number;
 }
 
+export const ZERO: Decimal = { units: 0n, decimals: 0 };
+
 const FORM = /^(-?)(\d{1,20})(?:\.(\d{1,20}))?$/;
 
 /** Parses a number with optional blanks around it. Returns undefined if it is not a number. */
@@ -17,6 +19,15 @@ export function parse(text: string): Decimal | undefined {
   const fraction = match[3] ?? '';
   const units = BigInt((match[2] as string) + fraction);
   return { units: match[1] === '-' ? -units : units, decimals: fraction.length };
+}
+
+/** Parses a number that is known to be one, such as a field of an answer. */
+export function decimal(text: string): Decimal {
+  const value = parse(text);
+  if (value === undefined) {
+    throw new RangeError(`'${text}' is not a decimal number`);
+  }
+  return value;
 }
 
 export function text({ units, decimals }: Decimal): string {
@@ -47,6 +58,16 @@ export function plus(left: Decimal, right: Decimal): Decimal {
 
 export function minus(left: Decimal, right: Decimal): Decimal {
   return plus(left, { ...right, units: -right.units });
+}
+
+export function abs(value: Decimal): Decimal {
+  return value.units < 0n ? { ...value, units: -value.units } : value;
+}
+
+/** Returns how often `part` fits into `value`. */
+export function quotient(value: Decimal, part: Decimal): Decimal {
+  const [units, unit] = aligned(value, part);
+  return { units: units / unit, decimals: 0 };
 }
 
 export function times(left: Decimal, right: Decimal): Decimal {

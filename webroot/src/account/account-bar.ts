@@ -1,0 +1,74 @@
+import { html, nothing, render, type TemplateResult } from 'lit';
+import { formatDecimal } from '../format/number.ts';
+import { icon } from '../kit/controls.ts';
+import { openMenu } from '../kit/menu.ts';
+import { onNextFrame } from '../kit/schedule.ts';
+import { toast } from '../kit/toast.ts';
+import { configuration } from '../shell/services.ts';
+import { profit } from './profit.ts';
+import { signInButtons } from './sign-in-dialog.ts';
+import { trading } from './trading.ts';
+
+const { session, account } = trading;
+
+/** Shows the sign-in, or the user with equity and the day's result. */
+export function mountAccountBar(slot: HTMLElement): void {
+  const draw = onNextFrame(() =>
+    render(
+      configuration.value.trading
+        ? html`<div class="account-bar" data-testid="account" data-state=${account.state}>${content()}</div>`
+        : nothing,
+      slot,
+    ),
+  );
+  configuration.watch(draw);
+  account.watch(draw);
+  session.watch(() => session.hasEnded && toast('Your session has ended. Sign in again.', 'warning'));
+}
+
+function content(): TemplateResult {
+  switch (session.state) {
+    case 'restoring':
+      return html`<span class="quiet">Signing in…</span>`;
+    case 'out':
+      return html`${session.hasEnded ? html`<span class="badge account-ended">Session ended</span>` : nothing}${signInButtons(true)}`;
+    case 'in':
+      return html`${totals()}<button
+          type="button"
+          class="button ghost"
+          data-testid="trade-user"
+          aria-haspopup="menu"
+          @click=${showMenu}
+        >
+          ${session.user}${icon('down')}
+        </button>`;
+  }
+}
+
+/** The header has room for the first currency. The positions show all. */
+function totals(): unknown {
+  const total = account.totals[0];
+  const isOld = account.state === 'lost' || account.isStale;
+  return (
+    total &&
+    html`<dl class="account-totals">
+      <div>
+        <dt>${isOld ? 'Last equity' : 'Equity'}</dt>
+        <dd data-testid="equity">${formatDecimal(total.equity)} ${total.asset}</dd>
+      </div>
+      <div>
+        <dt>Day</dt>
+        <dd data-testid="day-result">${profit(total.dayProfit)}</dd>
+      </div>
+    </dl>`
+  );
+}
+
+function showMenu(event: Event): void {
+  const signOut = (): Promise<void> =>
+    session
+      .signOut()
+      .catch(() => toast('The server did not confirm the sign-out. Close the browser to be safe.', 'warning'));
+  const heading = account.details === undefined ? String(session.role) : `Account ${account.details.account}`;
+  openMenu(event, { [heading]: [{ label: 'Sign out', run: signOut }] });
+}

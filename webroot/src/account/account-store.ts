@@ -1,0 +1,223 @@
+import {
+  pathOf,
+  Problem,
+  type Account,
+  type AccountEvent,
+  type Balance,
+  type Bourse,
+  type Clock,
+  type EventStream,
+  type Execution,
+  type Instrument,
+  type Order,
+  type Portfolio,
+  type Position,
+  type PositionTotal,
+} from '../../../clients/typescript/src/bourse.ts';
+import { Emitter } from '../kit/value.ts';
+import { Blotter, MOST_EXECUTIONS, MOST_ORDERS } from './blotter.ts';
+import type { SessionStore } from './session-store.ts';
+import { Store } from './store.ts';
+
+const DAY_MICROS = 86_400_000_000;
+const PAGE = 1_000;
+/** All events within this time cause one refresh. */
+const REFRESH_DELAY = 150;
+
+/** Operators and auditors have no account, so their state is `out`. */
+export type AccountState = 'out' | 'loading' | 'no-account' | 'live' | 'lost';
+
+interface ExecutionPage {
+  readonly executions: readonly Execution[];
+  readonly next?: number;
+  readonly sequence: number;
+}
+
+/** The account of the signed-in trader. Orders and fills follow its events. The gateway computes all money. */
+export class AccountStore extends Store {
+  state: AccountState = 'out';
+  details: Account | undefined;
+  /** Whether the last refresh of balances and positions has failed. */
+  isStale = false;
+  /** Each event, with its order as it was before. */
+  readonly events = new Emitter<{ readonly event: AccountEvent; readonly order: Order | undefined }>();
+  readonly stream: EventStream;
+
+  private readonly blotter = new Blotter();
+  private portfolio: Portfolio | undefined;
+  private instruments = new Map<string, Instrument>();
+  private isRefreshPlanned = false;
+
+  constructor(
+    private readonly bourse: Bourse,
+    private readonly session: SessionStore,
+    private readonly clock: Clock,
+  ) {
+    super();
+    // Other roles have no events, but their connection shows at once that a session has ended.
+    this.stream = bourse.eventStream({
+      entered: (role) => role === 'trader',
+      load: () => this.load(),
+      event: (event) => this.received(event),
+      live: (isLive) => this.enter(isLive ? 'live' : this.state === 'live' ? 'lost' : this.state),
+      failed: (error) => this.failed(error),
+    });
+    session.watch(() => this.reload());
+  }
+
+  get canTrade(): boolean {
+    return this.details?.verification === 'verified' && !this.details.killed;
+  }
+
+  /** Open orders by id, oldest first. */
+  get orders(): ReadonlyMap<string, Order> {
+    return this.blotter.orders;
+  }
+
+  /** Whether the account has more open orders than `orders`. */
+  get hasMoreOrders(): boolean {
+    return this.blotter.beyond;
+  }
+
+  /** The last fills, newest first. */
+  get fills(): readonly Execution[] {
+    return this.blotter.executions;
+  }
+
+  get positions(): readonly Position[] {
+    return this.portfolio?.positions ?? [];
+  }
+
+  /** Equity and profit for each quote asset. */
+  get totals(): readonly PositionTotal[] {
+    return this.portfolio?.totals ?? [];
+  }
+
+  ordersOf(symbol: string): readonly Order[] {
+    return [...this.orders.values()].filter((order) => order.symbol === symbol);
+  }
+
+  fillsOf(symbol: string): readonly Execution[] {
+    return this.fills.filter((fill) => fill.symbol === symbol);
+  }
+
+  position(symbol: string): Position | undefined {
+    return this.positions.find((position) => position.symbol === symbol);
+  }
+
+  balance(asset: string): Balance | undefined {
+    return this.details?.balances.find((balance) => balance.asset === asset);
+  }
+
+  instrument(symbol: string): Instrument | undefined {
+    return this.instruments.get(symbol);
+  }
+
+  /** Like `instrument`, and also finds one that was listed after the sign-in. */
+  async findInstrument(symbol: string): Promise<Instrument | undefined> {
+    if (!this.instruments.has(symbol)) {
+      await this.loadInstruments();
+      this.changed();
+    }
+    return this.instrument(symbol);
+  }
+
+  /** Deletes all data, and loads the account of the present user. */
+  reload(): void {
+    this.stream.stop();
+    this.blotter.clear();
+    this.details = this.portfolio = undefined;
+    this.isStale = false;
+    this.enter(this.session.role === 'trader' || this.session.state === 'restoring' ? 'loading' : 'out');
+    if (this.session.state === 'in') {
+      this.stream.start();
+    }
+  }
+
+  /** Loads balances and positions again. No event reports new prices, deposits or a verification. */
+  async refresh(): Promise<void> {
+    if (this.details !== undefined) {
+      this.isStale = await this.loadHoldings().then(
+        () => false,
+        () => true,
+      );
+      this.changed();
+    }
+  }
+
+  private async load(): Promise<number> {
+    await this.loadHoldings();
+    const [{ executions, sequence }] = await Promise.all([this.newestExecutions(), this.loadInstruments()]);
+    // The orders are loaded last. They then include at least all events up to the sequence.
+    const path = pathOf('/v1/orders', { limit: MOST_ORDERS });
+    const { orders, next } = await this.bourse.call<{ orders: Order[]; next?: string }>('GET', path);
+    this.blotter.load(orders, next !== undefined, executions);
+    return sequence;
+  }
+
+  private async loadInstruments(): Promise<void> {
+    const { instruments } = await this.bourse.call<{ instruments: Instrument[] }>('GET', '/v1/instruments');
+    this.instruments = new Map(instruments.map((instrument) => [instrument.symbol, instrument]));
+  }
+
+  private async loadHoldings(): Promise<void> {
+    const [details, portfolio] = await Promise.all([
+      this.bourse.call<Account>('GET', '/v1/account'),
+      this.bourse.portfolio(),
+    ]);
+    // Answers can overtake each other.
+    if (portfolio.sequence >= (this.portfolio?.sequence ?? 0)) {
+      this.details = details;
+      this.portfolio = portfolio;
+    }
+  }
+
+  /** Loads the last executions of 24 hours. The pages begin with the oldest one. */
+  private async newestExecutions(): Promise<ExecutionPage> {
+    const startTime = Date.now() * 1_000 - DAY_MICROS;
+    let executions: readonly Execution[] = [];
+    for (let after = 0; ;) {
+      const page = await this.bourse.call<ExecutionPage>(
+        'GET',
+        pathOf('/v1/execution', { startTime, after, limit: PAGE }),
+      );
+      executions = [...executions, ...page.executions].slice(-MOST_EXECUTIONS);
+      if (page.next === undefined) {
+        return { executions, sequence: page.sequence };
+      }
+      after = page.next;
+    }
+  }
+
+  private received(event: AccountEvent): void {
+    const order = this.orders.get(event.orderId);
+    this.blotter.apply(event);
+    if (this.hasMoreOrders && this.orders.size < MOST_ORDERS / 2) {
+      // Loads the orders that were left out before.
+      this.stream.stop();
+      this.stream.start();
+    }
+    this.events.emit({ event, order });
+    this.changed();
+    if (!this.isRefreshPlanned) {
+      this.isRefreshPlanned = true;
+      this.clock.after(REFRESH_DELAY, () => {
+        this.isRefreshPlanned = false;
+        void this.refresh();
+      });
+    }
+  }
+
+  private failed(error: unknown): void {
+    if (error instanceof Problem && error.code === 'no-account') {
+      this.enter('no-account');
+    } else {
+      console.warn('events of the account:', error);
+    }
+  }
+
+  private enter(state: AccountState): void {
+    this.state = state;
+    this.changed();
+  }
+}

@@ -1,0 +1,34 @@
+/* Columns that the tables of the account share. Their texts are exact, for CSV. */
+import { html } from 'lit';
+import type { Side } from '../../../clients/typescript/src/bourse.ts';
+import { formatDecimal } from '../format/number.ts';
+import { formatClock, formatDate } from '../format/time.ts';
+import type { Column } from '../kit/table.ts';
+import { SIDES } from './order-text.ts';
+
+export const SYMBOL: Column<{ readonly symbol: string }> = { title: 'Symbol', text: (row) => row.symbol };
+
+export const SIDE: Column<{ readonly side: Side }> = {
+  title: 'Side',
+  text: (row) => row.side,
+  cell: ({ side }) => html`<span class=${side === 'buy' ? 'up' : 'down'}>${SIDES[side]}</span>`,
+};
+
+export function numberColumn<Row>(
+  title: string,
+  valueOf: (row: Row) => string | undefined,
+  format: (value: string) => unknown = formatDecimal,
+): Column<Row> {
+  const text = (row: Row): string => valueOf(row) ?? '';
+  return { title, numeric: true, text, cell: (row) => (text(row) === '' ? '–' : format(text(row))) };
+}
+
+/** The cell has the date unless it is today. */
+export function timeColumn<Row>(microsOf: (row: Row) => number): Column<Row> {
+  const cell = (row: Row): unknown => {
+    const time = microsOf(row) / 1_000;
+    const date = formatDate(time) === formatDate(Date.now()) ? '' : `${formatDate(time)} `;
+    return html`<span class="number quiet">${date}${formatClock(time)}</span>`;
+  };
+  return { title: 'Time', text: (row) => new Date(microsOf(row) / 1_000).toISOString(), cell };
+}

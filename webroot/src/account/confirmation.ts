@@ -1,0 +1,45 @@
+import { html, nothing } from 'lit';
+import { openDialog } from '../kit/dialog.ts';
+import './account.css';
+import type { Question } from './order-entry.ts';
+import type { Fact } from './order-review.ts';
+
+/** Asks before a command is sent. After a warning, the focus starts on "Back". */
+export async function askTrader({ title, text, facts = [], warnings = [], action, tone }: Question): Promise<boolean> {
+  const isRisky = warnings.length > 0 || tone === 'danger';
+  // A held key repeats. It opens the dialog, but must not answer it.
+  const pressed = (event: KeyboardEvent): unknown => event.repeat && event.key !== 'Tab' && event.preventDefault();
+  const answer = await openDialog<boolean>(
+    title,
+    (close) =>
+      html`<p class="account-question">${text}</p>
+        ${review(facts, warnings)}
+        <div class="actions" @keydown=${pressed}>
+          <button type="button" class="button" ?autofocus=${isRisky} @click=${() => close(false)}>Back</button>
+          <button
+            type="button"
+            class="button ${tone}"
+            data-testid="confirm-send"
+            ?autofocus=${!isRisky}
+            @click=${() => close(true)}
+          >
+            ${action}
+          </button>
+        </div>`,
+  );
+  return answer === true;
+}
+
+export function review(facts: readonly Fact[], warnings: readonly string[]): unknown {
+  const list = html`<dl class="facts">
+    ${facts.map(
+      ([label, value]) =>
+        html`<dt>${label}</dt>
+          <dd>${value}</dd>`,
+    )}
+  </dl>`;
+  return [
+    warnings.map((warning) => html`<p class="account-warning">${warning}</p>`),
+    facts.length > 0 ? list : nothing,
+  ];
+}

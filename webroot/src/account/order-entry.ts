@@ -1,0 +1,256 @@
+import {
+  pathOf,
+  Problem,
+  randomId,
+  type Bourse,
+  type Instrument,
+  type NewOrder,
+  type OrderChange,
+  type Side,
+} from '../../../clients/typescript/src/bourse.ts';
+import { abs, compare, decimal, minus, plus, text } from '../format/decimal.ts';
+import { formatDecimal } from '../format/number.ts';
+import type { AccountStore } from './account-store.ts';
+import { factsOf, warningsOf, type DryRun, type Fact } from './order-review.ts';
+import { describeAnswer, describeOrder, SIDES } from './order-text.ts';
+import { messageOf } from './problem-text.ts';
+
+export interface Question {
+  readonly title: string;
+  readonly text: string;
+  readonly facts?: readonly Fact[];
+  readonly warnings?: readonly string[];
+  /** Text and colour of the button that confirms. */
+  readonly action: string;
+  readonly tone: Side | 'danger';
+}
+
+/** What order entry needs from the page. */
+export interface Surroundings {
+  ask(question: Question): Promise<boolean>;
+  notify(text: string, tone: 'success' | 'warning' | 'error'): void;
+  marketPrice(symbol: string): string | undefined;
+}
+
+export interface EntryOptions {
+  readonly from?: Element;
+  /** False for one-click trading. An order with a warning needs a confirmation nevertheless. */
+  readonly confirm?: boolean;
+  /** Shows an error in place of the notification. */
+  failed?(message: string, field: string | undefined): void;
+}
+
+/**
+ * The one way by which panels place, change and cancel orders. Each method asks, sends and reports. It returns whether
+ * the exchange has accepted the command, and never fails.
+ */
+export class OrderEntry {
+  /** An order with an unknown outcome. If the user enters it again, it gets the same id, and is placed once. */
+  private unsettled: { readonly fields: string; readonly clientOrderId: string } | undefined;
+
+  constructor(
+    private readonly bourse: Bourse,
+    private readonly account: AccountStore,
+    private readonly page: Surroundings,
+  ) {}
+
+  place(order: NewOrder, options: EntryOptions = {}): Promise<boolean> {
+    return this.attempt(options, async () => {
+      if (this.unsettled?.fields === JSON.stringify(order)) {
+        return this.sendAgain(order, this.unsettled.clientOrderId);
+      }
+      return (await this.isConfirmed(order, options)) && this.send(order, randomId());
+    });
+  }
+
+  replace(id: string, change: OrderChange, options: EntryOptions = {}): Promise<boolean> {
+    return this.attempt(options, async () => {
+      const before = this.account.orders.get(id) ?? refuse('The order is no longer open.');
+      // The text has only the fields that the user can change.
+      const { symbol, side, orderType, quantity, price, stopPrice, triggered } = { ...before, ...change };
+      const order = {
+        symbol,
+        side,
+        quantity,
+        ...(price && { price }),
+        ...(!triggered && { orderType, stopPrice }),
+      } as NewOrder;
+      const warnings = (change.price ?? change.stopPrice) ? warningsOf(order, this.page.marketPrice(symbol)) : [];
+      const question = {
+        title: 'Change the order',
+        text: describeOrder(order, ''),
+        warnings,
+        action: 'Change',
+        tone: side,
+      };
+      if ((options.confirm !== false || warnings.length > 0) && !(await this.ask(question))) {
+        return false;
+      }
+      await this.bourse.call('PUT', `/v1/order/${id}`, change);
+      return this.done('The order was changed.');
+    });
+  }
+
+  cancel(id: string): Promise<boolean> {
+    return this.attempt({}, async () => {
+      await this.bourse.cancel(id);
+      return this.done('The order was cancelled.');
+    });
+  }
+
+  /** Cancels the orders of one instrument or of all. It always asks. */
+  cancelAll(symbol: string | undefined, options: EntryOptions = {}): Promise<boolean> {
+    return this.attempt(options, async () => {
+      const text = `Cancel all open orders in ${symbol ?? 'all instruments'}? This includes stops that protect a position.`;
+      if (!(await this.ask({ title: 'Cancel all orders', text, action: 'Cancel all', tone: 'danger' }))) {
+        return false;
+      }
+      const count = await this.cancelOrders(symbol);
+      return this.done(count === 1 ? '1 order was cancelled.' : `${count} orders were cancelled.`);
+    });
+  }
+
+  /** Cancels the orders of an instrument, and trades its position at the market. */
+  close(symbol: string, options: EntryOptions = {}): Promise<boolean> {
+    return this.tradePosition(symbol, options, () => {
+      const held = decimal(this.account.position(symbol)?.quantity ?? '0');
+      return held.units === 0n
+        ? refuse(`You have no position in ${symbol}.`)
+        : { symbol, side: held.units > 0n ? 'sell' : 'buy', quantity: text(abs(held)) };
+    });
+  }
+
+  /** Turns a net purchase into a net sale of the same size, or the other way round. It cannot sell short. */
+  reverse(symbol: string, options: EntryOptions = {}): Promise<boolean> {
+    return this.tradePosition(symbol, options, () => {
+      const { quantity = '0', boughtQuantity = '0', soldQuantity = '0' } = this.account.position(symbol) ?? {};
+      const net = minus(decimal(boughtQuantity), decimal(soldQuantity));
+      const twice = plus(net, net);
+      if (net.units === 0n) {
+        refuse(`You have no net purchase or sale of ${symbol} to reverse.`);
+      }
+      if (compare(twice, decimal(quantity)) > 0) {
+        refuse(
+          `To reverse, you must sell ${formatDecimal(text(twice))} ${symbol}, but you hold ${formatDecimal(quantity)}. The exchange has no short sales.`,
+        );
+      }
+      return { symbol, side: net.units > 0n ? 'sell' : 'buy', quantity: text(abs(twice)) };
+    });
+  }
+
+  private tradePosition(symbol: string, options: EntryOptions, orderOf: () => NewOrder): Promise<boolean> {
+    return this.attempt(options, async () => {
+      await this.account.refresh();
+      const order = orderOf();
+      if (this.account.ordersOf(symbol).length > 0) {
+        // Open orders hold shares or money, so a dry run is of no use before they are cancelled.
+        const text = `${describeOrder(order, '')} Your open orders in ${symbol} are cancelled first, stops included.`;
+        if (!(await this.ask({ title: 'Confirm the order', text, action: SIDES[order.side], tone: order.side }))) {
+          return false;
+        }
+        await this.cancelOrders(symbol);
+        await this.account.refresh();
+        return this.place(orderOf(), { ...options, confirm: false });
+      }
+      return this.place(order, options);
+    });
+  }
+
+  private async cancelOrders(symbol: string | undefined): Promise<number> {
+    const path = symbol === undefined ? '/v1/orders/all' : pathOf('/v1/orders', { symbol });
+    return (await this.bourse.call<{ cancelledOrders: number }>('DELETE', path)).cancelledOrders;
+  }
+
+  private async isConfirmed(order: NewOrder, { confirm = true }: EntryOptions): Promise<boolean> {
+    const instrument = await this.instrument(order.symbol);
+    // A limit protects an order, so one click need not wait for a dry run.
+    const run = confirm || order.price === undefined ? await this.dryRun(order) : undefined;
+    const warnings = warningsOf(order, this.page.marketPrice(order.symbol), run);
+    return (
+      (!confirm && warnings.length === 0) ||
+      this.ask({
+        title: 'Confirm the order',
+        text: describeOrder(order, instrument.quote),
+        facts: run === undefined ? [] : factsOf(order, instrument, run),
+        warnings,
+        action: SIDES[order.side],
+        tone: order.side,
+      })
+    );
+  }
+
+  /** What the order would do now. Fails with the rejection of the exchange. */
+  async dryRun({ cancelOnDisconnect: _, ...order }: NewOrder): Promise<DryRun | undefined> {
+    const preview = await this.bourse
+      .preview(order as NewOrder)
+      .catch((error: Problem) => ([404, 405].includes(error.status) ? undefined : Promise.reject(error)));
+    if (preview?.accepted === false) {
+      const { status, code, detail, field } = preview.problem;
+      throw new Problem(status, code, detail, { field });
+    }
+    return preview;
+  }
+
+  private async send(order: NewOrder, clientOrderId: string): Promise<boolean> {
+    try {
+      const { cancelOnDisconnect, ...fields }: NewOrder = { ...order, clientOrderId };
+      const answer = await (cancelOnDisconnect
+        ? this.account.stream.placeUntilDisconnect(fields)
+        : this.bourse.place(fields));
+      if (this.unsettled?.clientOrderId === clientOrderId) {
+        this.unsettled = undefined;
+      }
+      this.page.notify(describeAnswer(order, answer), answer.status === 'cancelled' ? 'warning' : 'success');
+      return true;
+    } catch (error) {
+      if (error instanceof Problem && error.code === 'unknown-outcome') {
+        this.unsettled = { fields: JSON.stringify(order), clientOrderId };
+        return this.sendAgain(order, clientOrderId);
+      }
+      throw error;
+    }
+  }
+
+  private async sendAgain(order: NewOrder, clientOrderId: string): Promise<boolean> {
+    const text = 'It is not known if the order was placed. You can send it again. It is placed only once.';
+    return (
+      (await this.ask({ title: 'No answer', text, action: 'Send again', tone: order.side })) &&
+      this.send(order, clientOrderId)
+    );
+  }
+
+  private async instrument(symbol: string): Promise<Instrument> {
+    return (await this.account.findInstrument(symbol)) ?? refuse(`${symbol} is not traded on the exchange.`);
+  }
+
+  /** A confirmation counts only for the user who was asked. */
+  private async ask(question: Question): Promise<boolean> {
+    const { epoch } = this.bourse.session;
+    return (
+      (await this.page.ask(question)) &&
+      (epoch === this.bourse.session.epoch || refuse('The session has ended. Nothing was sent.'))
+    );
+  }
+
+  private done(text: string): true {
+    this.page.notify(text, 'success');
+    return true;
+  }
+
+  private async attempt({ failed }: EntryOptions, command: () => Promise<boolean>): Promise<boolean> {
+    try {
+      return this.account.state === 'out' ? refuse('Sign in as a trader first.') : await command();
+    } catch (error) {
+      if (failed === undefined) {
+        this.page.notify(messageOf(error), 'error');
+      } else {
+        failed(messageOf(error), error instanceof Problem ? error.field : undefined);
+      }
+      return false;
+    }
+  }
+}
+
+function refuse(reason: string): never {
+  throw new Problem(0, 'not-sent', reason);
+}

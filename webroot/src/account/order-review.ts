@@ -1,0 +1,105 @@
+/* Cost, risk and warnings of an order before it is sent. */
+import type { Instrument, NewOrder, OrderPreview } from '../../../clients/typescript/src/bourse.ts';
+import {
+  abs,
+  average,
+  compare,
+  decimal,
+  isZero,
+  minus,
+  parse,
+  plus,
+  text,
+  times,
+  trimmed,
+  ZERO,
+  type Decimal,
+} from '../format/decimal.ts';
+import { formatDecimal, roundDecimal, decimalsOf } from '../format/number.ts';
+import { formatAverage } from './order-text.ts';
+
+/** A price that is worse than the market by this percentage gets a warning. */
+const WORSE = decimal('3');
+/** A price on the other side of the market does no harm at once, but from here on it is probably mistyped. */
+const BETTER = decimal('25');
+
+export type Fact = readonly [label: string, value: string];
+export type DryRun = Extract<OrderPreview, { accepted: true }>;
+
+/** `market` is the last price. */
+export function warningsOf(order: NewOrder, market: string | undefined, run?: DryRun): readonly string[] {
+  const [price, stop, last] = [numberOf(order.price), numberOf(order['stopPrice']), numberOf(market)];
+  const worse = order.side === 'buy' ? 1 : -1;
+  const far = (subject: string, value: Decimal | undefined, name: string, from: Decimal | undefined): string => {
+    const percent = value && from && average(times(abs(minus(value, from)), decimal('100')), from, 1);
+    if (value === undefined || from === undefined || percent === undefined) {
+      return '';
+    }
+    const way = compare(value, from);
+    return compare(percent, way === worse ? WORSE : BETTER) < 0
+      ? ''
+      : `${subject} is ${shown(percent)} % ${way > 0 ? 'above' : 'below'} the ${name} of ${shown(from)}.`;
+  };
+  const waits = order.orderType === 'stop' || order.orderType === 'stop-limit';
+  const isReached = stop !== undefined && last !== undefined && compare(stop, last) !== worse;
+  return [
+    waits
+      ? far('The limit', price, 'stop price', stop)
+      : far(price ? 'The limit' : 'The expected price', price ?? numberOf(run?.averagePrice), 'market price', last),
+    isReached ? `The market price of ${shown(last)} has already reached the stop price.` : '',
+    run === undefined || isZero(run.cancelledQuantity)
+      ? ''
+      : `Only ${formatDecimal(run.filledQuantity)} of ${formatDecimal(run.quantity)} can trade now. The rest is cancelled.`,
+  ].filter(Boolean);
+}
+
+/** What an order costs and risks. The part that stays open is valued at its limit or stop, with the higher fee. */
+export function factsOf(order: NewOrder, instrument: Instrument, run: DryRun): readonly Fact[] {
+  const money = (amount: Decimal): string =>
+    `${formatDecimal(roundDecimal(text(amount), decimalsOf(run.value)))} ${instrument.quote}`;
+  const open = decimal(run.remainingQuantity);
+  const price = open.units === 0n ? ZERO : numberOf(order.price ?? order['stopPrice']);
+  const facts: Fact[] = order.amount === undefined ? [] : [['Quantity', formatDecimal(run.quantity)]];
+  if (run.averagePrice !== undefined) {
+    facts.push(['Trades now', `${formatDecimal(run.filledQuantity)} at ${formatAverage(run.averagePrice)}`]);
+  }
+  if (price === undefined) {
+    return facts;
+  }
+  const rate = feeRate(instrument);
+  const value = plus(decimal(run.value), times(open, price));
+  const fee = plus(decimal(run.fee), times(times(open, price), rate));
+  const total = order.side === 'buy' ? plus(value, fee) : minus(value, fee);
+  facts.push(
+    [open.units === 0n ? 'Fee' : 'Fee at most', money(fee)],
+    [order.side === 'buy' ? 'Cost' : 'Proceeds', money(total)],
+  );
+
+  const resultAt = (field: string): Decimal | undefined => {
+    const exit = numberOf(order[field]);
+    const proceeds = exit && times(plus(open, decimal(run.filledQuantity)), exit);
+    return proceeds && minus(minus(proceeds, times(proceeds, rate)), total);
+  };
+  const [gain, loss] = [resultAt('takeProfitPrice'), resultAt('stopLossPrice')];
+  if (gain !== undefined) {
+    facts.push(['At take profit', money(gain)]);
+  }
+  if (loss !== undefined) {
+    facts.push(['At stop loss', money(loss)]);
+  }
+  const ratio = gain && loss && gain.units > 0n && loss.units < 0n && average(gain, abs(loss), 1);
+  return ratio ? [...facts, ['Reward to risk', `${shown(trimmed(ratio, 0))} : 1`]] : facts;
+}
+
+/** The higher fee of an instrument, as a part of the value. */
+export function feeRate({ makerFeeBps = 0, takerFeeBps = 0 }: Instrument): Decimal {
+  return { units: BigInt(Math.max(makerFeeBps, takerFeeBps)), decimals: 4 };
+}
+
+function numberOf(value: unknown): Decimal | undefined {
+  return value === undefined ? undefined : parse(String(value));
+}
+
+function shown(value: Decimal): string {
+  return formatDecimal(text(value));
+}

@@ -1,0 +1,72 @@
+import { html, nothing, type TemplateResult } from 'lit';
+import { field } from '../kit/controls.ts';
+import { openDialog } from '../kit/dialog.ts';
+import { toast } from '../kit/toast.ts';
+import { configuration } from '../shell/services.ts';
+import { messageOf } from './problem-text.ts';
+import { trading } from './trading.ts';
+
+const { session } = trading;
+
+/** Asks for user and password. The page does not store the password. */
+export function openSignIn(_from?: Element): void {
+  let error: string | undefined;
+  let isSending = false;
+  void openDialog('Sign in', (close, update) => {
+    const submit = async (event: SubmitEvent): Promise<void> => {
+      event.preventDefault();
+      const { user, password } = event.target as HTMLFormElement;
+      [error, isSending] = [undefined, true];
+      update();
+      try {
+        await session.signIn(user.value.trim(), password.value);
+        close();
+      } catch (failure) {
+        [error, isSending] = [messageOf(failure), false];
+        update();
+        password.select();
+      }
+    };
+    return html`<form class="stack" @submit=${submit}>
+      ${field('User', html`<input name="user" data-testid="user" autocomplete="username" autocapitalize="none" required autofocus />`)}
+      ${field('Password', html`<input name="password" data-testid="password" type="password" autocomplete="current-password" required />`, { error })}
+      <div class="actions">
+        <button class="button primary" ?disabled=${isSending}>Sign in</button>
+      </div>
+    </form>`;
+  });
+}
+
+/** The buttons "Sign in" and "Try it". Only those of the header have test ids. */
+export function signInButtons(isHeader = false): TemplateResult {
+  const demo = html`<button
+    type="button"
+    class="button primary"
+    data-testid=${isHeader ? 'try-out' : nothing}
+    title="Get a demo account with play money"
+    @click=${signInAsDemo}
+  >
+    Try it
+  </button>`;
+  return html`<button
+      type="button"
+      class="button"
+      data-testid=${isHeader ? 'sign-in' : nothing}
+      @click=${() => openSignIn()}
+    >
+      Sign in</button
+    >${configuration.value.demo ? demo : nothing}`;
+}
+
+async function signInAsDemo(event: Event): Promise<void> {
+  const button = event.currentTarget as HTMLButtonElement;
+  button.disabled = true;
+  try {
+    await session.signInAsDemo();
+    toast('You have a demo account with play money.', 'success');
+  } catch (error) {
+    toast(messageOf(error), 'error');
+  } finally {
+    button.disabled = false;
+  }
+}

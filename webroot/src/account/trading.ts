@@ -1,0 +1,39 @@
+import { Bourse, systemClock } from '../../../clients/typescript/src/bourse.ts';
+import { stored } from '../kit/storage.ts';
+import { toast } from '../kit/toast.ts';
+import { markets } from '../market/markets.ts';
+import { decimalText } from '../market/scaled.ts';
+import { AccountStore } from './account-store.ts';
+import { askTrader } from './confirmation.ts';
+import { OrderEntry } from './order-entry.ts';
+import { describeEnd } from './order-text.ts';
+import { SessionStore } from './session-store.ts';
+import { poll } from '../kit/schedule.ts';
+
+/** Seconds for which a call is repeated before the user sees an error. */
+const TIMEOUT = 4;
+const REFRESH_EVERY = 2_000;
+
+const bourse: Bourse = new Bourse(undefined, { timeout: TIMEOUT, cookie: true, ended: () => session.ended() });
+const session = new SessionStore(bourse.session, stored('user', ''), systemClock);
+const account = new AccountStore(bourse, session, systemClock);
+const orders = new OrderEntry(bourse, account, { ask: askTrader, notify: toast, marketPrice });
+
+/** The page's one client, session, account and order entry. */
+export const trading = { bourse, session, account, orders };
+
+/** The last price of an instrument that a panel shows, or in which the account has orders or a position. */
+export function marketPrice(symbol: string): string | undefined {
+  const market = markets.get(symbol);
+  return market?.last === undefined
+    ? account.position(symbol)?.markPrice
+    : decimalText(market.last, market.scale.price);
+}
+
+poll(REFRESH_EVERY, () => (document.hidden ? undefined : account.refresh()), new AbortController().signal);
+account.events.on(({ event, order }) => {
+  const end = describeEnd(event, order);
+  if (end !== undefined) {
+    toast(end, event.event === 'executed' ? 'success' : 'warning');
+  }
+});

@@ -1,0 +1,30 @@
+import type { Balance } from '../../../clients/typescript/src/bourse.ts';
+import { showAccount } from '../account/account-panel.ts';
+import { numberColumn } from '../account/columns.ts';
+import { trading } from '../account/trading.ts';
+import { decimal, plus, text } from '../format/decimal.ts';
+import { DataTable } from '../kit/table.ts';
+import type { Panel } from '../workspace/panel.ts';
+import { transferButtons } from './transfer-dialog.ts';
+
+export function mount(panel: Panel): void {
+  const table = new DataTable<Balance>({
+    label: 'Balances',
+    key: (row) => row.asset,
+    empty: 'The account is empty.',
+    filter: true,
+    csv: 'balances',
+    tools: transferButtons,
+    columns: [
+      { title: 'Asset', text: (row) => row.asset },
+      numberColumn('Available', (row) => row.available),
+      numberColumn('Held', (row) => row.held),
+      numberColumn('Total', (row) => text(plus(decimal(row.available), decimal(row.held)))),
+    ],
+  });
+  const content = (): HTMLElement => {
+    table.setRows(trading.account.details?.balances ?? []);
+    return table.element;
+  };
+  showAccount(panel, { purpose: 'see your balances', content });
+}

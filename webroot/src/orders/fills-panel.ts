@@ -1,0 +1,32 @@
+import type { Execution } from '../../../clients/typescript/src/bourse.ts';
+import { showAccount } from '../account/account-panel.ts';
+import { numberColumn, SIDE, SYMBOL, timeColumn } from '../account/columns.ts';
+import { trading } from '../account/trading.ts';
+import { poll } from '../kit/schedule.ts';
+import type { Panel } from '../workspace/panel.ts';
+import { HistoryTable, UPDATE_EVERY } from './history-table.ts';
+
+export function mount(panel: Panel): void {
+  const history = new HistoryTable<Execution>({
+    label: 'Fills',
+    report: 'trades',
+    empty: 'No fills.',
+    key: (fill) => fill.sequence,
+    recent: () => trading.account.fills,
+    activate: (fill) => panel.select(fill.symbol),
+    columns: [
+      timeColumn((fill) => fill.time),
+      SYMBOL,
+      SIDE,
+      numberColumn('Quantity', (fill) => fill.quantity),
+      numberColumn('Price', (fill) => fill.price),
+      numberColumn('Value', (fill) => fill.value),
+      numberColumn('Fee', (fill) => fill.fee),
+      { title: 'Liquidity', text: (fill) => fill.liquidity },
+      { title: 'Order', text: (fill) => fill.orderId },
+    ],
+  });
+  trading.session.watch(() => history.reset(), panel.closed);
+  showAccount(panel, { purpose: 'see your fills', content: () => history.show() });
+  panel.whileVisible((until) => poll(UPDATE_EVERY, () => history.update(), until));
+}

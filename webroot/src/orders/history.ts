@@ -1,0 +1,54 @@
+/* Filters and pages of the reports of orders and trades. */
+import type { Query } from '../../../clients/typescript/src/bourse.ts';
+
+const DAY_MICROS = 86_400_000_000;
+const PAGE = 10_000;
+
+export interface HistoryRow {
+  readonly symbol: string;
+  readonly time: number;
+}
+
+export interface HistoryPage<Row> {
+  readonly rows: readonly Row[];
+  /** Absent if there are no older rows. */
+  readonly next?: string;
+  readonly sequence: number;
+}
+
+/** Both dates are included, and in UTC. An empty text allows all. */
+export type HistoryFilter = Readonly<Record<'symbol' | 'from' | 'to', string>>;
+
+export const NO_FILTER: HistoryFilter = { symbol: '', from: '', to: '' };
+
+export function queryOf({ symbol, from, to }: HistoryFilter): {
+  symbol?: string;
+  startTime?: number;
+  endTime?: number;
+} {
+  const micros = (date: string): number => Math.max(0, Date.parse(date) * 1_000);
+  return {
+    ...(symbol && { symbol }),
+    ...(from && { startTime: micros(from) }),
+    ...(to && { endTime: micros(to) + DAY_MICROS }),
+  };
+}
+
+export function matches(row: HistoryRow, filter: HistoryFilter): boolean {
+  const { symbol = row.symbol, startTime = 0, endTime = Infinity } = queryOf(filter);
+  return row.symbol === symbol && row.time >= startTime && row.time < endTime;
+}
+
+/** Reads the newest rows, up to `count`. */
+export async function readHistory<Row>(
+  read: (query: Query) => Promise<HistoryPage<Row>>,
+  query: Query,
+  count: number,
+): Promise<HistoryPage<Row>> {
+  const page = await read({ ...query, limit: Math.min(count, PAGE) });
+  if (page.next === undefined || page.rows.length >= count) {
+    return page;
+  }
+  const older = await readHistory(read, { ...query, before: page.next }, count - page.rows.length);
+  return { ...older, rows: page.rows.concat(older.rows), sequence: page.sequence };
+}

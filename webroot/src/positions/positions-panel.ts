@@ -1,0 +1,70 @@
+import { html, nothing } from 'lit';
+import type { Position, PositionTotal } from '../../../clients/typescript/src/bourse.ts';
+import { showAccount } from '../account/account-panel.ts';
+import { numberColumn, SYMBOL } from '../account/columns.ts';
+import { formatAverage } from '../account/order-text.ts';
+import { profit } from '../account/profit.ts';
+import { trading } from '../account/trading.ts';
+import { isZero } from '../format/decimal.ts';
+import { formatDecimal } from '../format/number.ts';
+import { DataTable } from '../kit/table.ts';
+import type { Panel } from '../workspace/panel.ts';
+
+const { account, orders } = trading;
+
+export function mount(panel: Panel): void {
+  const table = new DataTable<Position>({
+    label: 'Positions',
+    key: (row) => row.symbol,
+    empty: 'No positions yet.',
+    filter: true,
+    csv: 'positions',
+    tools: () => account.totals.map(total),
+    activate: (row) => panel.select(row.symbol),
+    columns: [
+      SYMBOL,
+      numberColumn('Quantity', (row) => row.quantity),
+      numberColumn('Average', (row) => row.averagePrice, formatAverage),
+      numberColumn('Valued at', (row) => row.markPrice),
+      numberColumn('Value', (row) => row.value),
+      numberColumn('Unrealised', (row) => row.unrealisedProfit, profit),
+      numberColumn('Realised', (row) => row.realisedProfit, profit),
+      numberColumn('Day', (row) => row.dayProfit, profit),
+      numberColumn('Fees', (row) => row.fees),
+      { title: '', cell: closeButton },
+    ],
+  });
+  const content = (): HTMLElement => {
+    // An order that has not traded is no position yet.
+    table.setRows(
+      account.positions.filter((row) => ![row.quantity, row.soldQuantity, row.realisedProfit].every(isZero)),
+    );
+    return table.element;
+  };
+  showAccount(panel, { purpose: 'see your positions', content });
+}
+
+function closeButton({ symbol, quantity }: Position): unknown {
+  return isZero(quantity)
+    ? nothing
+    : html`<button type="button" class="button ghost" aria-label="Close ${symbol}" @click=${() => orders.close(symbol)}>
+        Close
+      </button>`;
+}
+
+function total(sum: PositionTotal): unknown {
+  return html`<dl class="account-totals">
+    <div>
+      <dt>Value</dt>
+      <dd>${formatDecimal(sum.value)} ${sum.asset}</dd>
+    </div>
+    <div>
+      <dt>Unrealised</dt>
+      <dd>${profit(sum.unrealisedProfit)}</dd>
+    </div>
+    <div>
+      <dt>Realised</dt>
+      <dd>${profit(sum.realisedProfit)}</dd>
+    </div>
+  </dl>`;
+}

@@ -1,0 +1,88 @@
+import { readFile } from 'node:fs/promises';
+import { describe, it } from 'node:test';
+import type { Locator } from 'playwright-core';
+import { expect, newStock, newTrader, open, violations } from './harness/index.ts';
+
+async function csvOf(panel: Locator): Promise<string> {
+  const [download] = await Promise.all([
+    panel.page().waitForEvent('download'),
+    panel.getByRole('button', { name: 'CSV' }).press('Enter'),
+  ]);
+  return readFile(await download.path(), 'utf8');
+}
+
+describe('the panels of the account', () => {
+  it('follow orders to their end and into the history, across a lost connection', async () => {
+    const [stock, user] = await Promise.all([newStock(), newTrader()]);
+    const { page, network } = await open({
+      path: '?panels=orders',
+      user,
+      prepare: ({ network }) => network.freeze(/^\/v1\/orders/),
+    });
+    const orders = page.locator('[data-panel=orders]');
+    const rows = orders.locator('tbody tr:not(.gone)');
+    await expect(orders).toHaveAttribute('data-status', 'loading');
+    network.restore();
+    await expect(orders).toContainText('No open orders.');
+
+    network.disconnect(/^\/v1\/stream/);
+    await expect(orders).toHaveAttribute('data-status', 'disconnected');
+    const { id } = await user.api.buy(stock.symbol, 5, { price: '98.00' });
+    await user.api.buy(stock.symbol, 6, { price: '97.00' });
+    network.restore();
+    await expect(rows).toHaveCount(2);
+
+    await orders.getByLabel(`Change order ${id}`).press('Enter');
+    await page.getByRole('dialog').getByLabel('Limit').fill('98.50');
+    await page.keyboard.press('Enter');
+    await expect(rows.last()).toContainText('98.50');
+    await expect(page.getByRole('dialog')).toBeHidden();
+    await orders.getByLabel(`Cancel order ${id}`).press('Enter');
+    await expect(rows).toHaveCount(1);
+
+    await orders.getByRole('button', { name: 'Cancel all' }).press('Enter');
+    await expect(page.getByRole('button', { name: 'Back' })).toBeFocused();
+    expect(await user.api.orders()).toHaveLength(1);
+    await page.getByTestId('confirm-send').press('Enter');
+    await expect(orders).toContainText('No open orders.');
+
+    await orders.getByRole('radio', { name: 'Open' }).press('ArrowRight');
+    await expect(rows).toContainText(['cancelled', 'cancelled']);
+    expect(await csvOf(orders)).toContain(`${stock.symbol},buy,limit,5,0,98.50,,cancelled,requested,${id}`);
+  });
+
+  it('show fills and exact profit from before the page was opened, and take transfers', async () => {
+    const [stock, user] = await Promise.all([newStock(), newTrader()]);
+    await Promise.all([stock.offer('100.00', 10), stock.offer('103.00', 20)]);
+    await user.api.buy(stock.symbol, 30);
+    await stock.bid('104.00', 5);
+    await user.api.sell(stock.symbol, 5);
+    const { page } = await open({ path: '?panels=positions,fills,transfers', user });
+    const panel = (id: string): Locator => page.locator(`[data-panel=${id}]`);
+
+    await expect(panel('positions').locator('td.number')).toHaveText([
+      '25',
+      '102.00',
+      '104.00',
+      '2,600.00',
+      '+50.00',
+      '+10.00',
+      '+60.00',
+      '0.00',
+    ]);
+    await expect(panel('fills').locator('tbody tr')).toContainText(['520.00', '2,060.00', '1,000.00']);
+    await stock.trade('101.00', 1);
+    await panel('transfers').getByRole('button', { name: 'Deposit' }).press('Enter');
+    await page.getByRole('dialog').getByLabel('Amount').fill('5,000,000');
+    await page.keyboard.press('Enter');
+    await expect(panel('transfers').locator('tbody tr').first()).toContainText(/5,000,000.00.*requested/);
+    await expect(page.getByTestId('equity')).toHaveText('99,985.00 USD');
+    expect(await csvOf(panel('positions'))).toContain(`${stock.symbol},25,102.00,101.00,2525.00,-25.00,10.00,`);
+    expect(await violations(page, 'main')).toEqual([]);
+
+    await panel('fills').getByLabel('Last day').fill('2020-01-01');
+    await expect(panel('fills')).toContainText('No fills.');
+    await page.route('**/v1/positions', (route) => route.fulfill({ status: 503, headers: { 'retry-after': '60' } }));
+    await expect(panel('positions')).toHaveAttribute('data-status', 'stale');
+  });
+});

@@ -1,0 +1,48 @@
+import { describe, it } from 'node:test';
+import { expect, newTrader, open, operator, signIn, violations } from './harness/index.ts';
+
+const path = '?panels=balances';
+
+describe('the session of the page', () => {
+  it('begins with one click, survives a reload, and ends in all windows', async () => {
+    const { page } = await open({ path });
+    await page.getByTestId('try-out').click();
+    await expect(page.getByTestId('equity')).toHaveText('100,000.00 USD');
+    const user = await page.getByTestId('trade-user').innerText();
+
+    const other = await page.context().newPage();
+    await Promise.all([other.goto(page.url()), page.reload()]);
+    await expect(page.getByTestId('trade-user')).toHaveText(user);
+    await expect(other.getByTestId('trade-user')).toHaveText(user);
+    expect(await page.context().cookies()).toMatchObject([{ httpOnly: true, sameSite: 'Strict' }]);
+    const readable = await page.evaluate(() => JSON.stringify([document.cookie, localStorage, sessionStorage]));
+    expect(readable, 'scripts find no token').not.toMatch(/[\w-]{43}/);
+
+    await other.getByTestId('trade-user').click();
+    await other.getByRole('menuitem', { name: 'Sign out' }).click();
+    await expect(page.locator('[data-panel=balances]')).toContainText('Sign in to see your balances.');
+    await expect.poll(() => page.context().cookies()).toEqual([]);
+    await other.close();
+  });
+
+  it('reports a wrong password, and says when the server has ended it', async () => {
+    const [trader, staff] = [await newTrader(), await operator()];
+    const { page } = await open({ path, storage: { 'bourse.user': '"yesterday"' } });
+    await expect(page.getByTestId('account')).toContainText('Session ended');
+
+    await page.getByTestId('sign-in').click();
+    await page.getByTestId('user').fill(trader.name);
+    await page.getByTestId('password').fill('a guess');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('the password is wrong');
+    expect(await violations(page, 'dialog')).toEqual([]);
+    await page.getByTestId('password').fill(trader.password);
+    await page.keyboard.press('Enter');
+    await expect(page.getByTestId('equity')).toBeVisible();
+
+    await staff.api.call('DELETE', `/v1/users/${trader.name}/sessions`);
+    await expect(page.getByTestId('account')).toContainText('Session ended');
+    await signIn(page, staff);
+    await expect(page.locator('[data-panel=balances]')).toContainText('An operator has no account.');
+  });
+});
