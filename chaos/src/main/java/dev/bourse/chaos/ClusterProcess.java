@@ -7,6 +7,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -53,10 +55,12 @@ final class ClusterProcess {
                 .isPresent();
     }
 
+    /** The answer of its health check. A process that cannot answer is described by the end of its log. */
     String readiness() {
         return management()
                 .map(address -> HttpProbe.text(address + "/health/ready"))
-                .orElse("has not started");
+                .orElseGet(() -> (isAlive() ? "has not started" : "has ended with exit code " + process.exitValue())
+                        + "; its log ends with:\n" + output.lastLines());
     }
 
     boolean isAlive() {
@@ -112,10 +116,21 @@ final class ClusterProcess {
         private static final Pattern JOINED = Pattern.compile("joined the cluster .*; management at (http://\\S+)");
         private static final Pattern PAGE = Pattern.compile("browsers are served at (http://[^/\\s]+)");
 
+        private static final int LAST_LINES = 40;
+
+        private final Deque<String> lastLines = new ArrayDeque<>();
         private volatile @Nullable String management;
         private volatile @Nullable String page;
 
-        void read(String line) {
+        synchronized String lastLines() {
+            return String.join("\n", lastLines);
+        }
+
+        synchronized void read(String line) {
+            if (lastLines.size() == LAST_LINES) {
+                lastLines.removeFirst();
+            }
+            lastLines.addLast(line);
             Matcher found = JOINED.matcher(line);
             if (found.find()) {
                 management = found.group(1);

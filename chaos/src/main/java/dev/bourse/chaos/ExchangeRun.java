@@ -241,9 +241,9 @@ final class ExchangeRun implements AutoCloseable {
     }
 
     private void awaitReady(int node) {
-        if (!await.until(() -> processes.get(name(node)).isReady(), START_SECONDS)) {
-            faults.add(
-                    name(node) + " is not ready: " + processes.get(name(node)).readiness());
+        ClusterProcess process = processes.get(name(node));
+        if (!await.until(() -> process.isReady() || !process.isAlive(), START_SECONDS) || !process.isAlive()) {
+            faults.add(name(node) + " is not ready: " + process.readiness());
         }
     }
 
