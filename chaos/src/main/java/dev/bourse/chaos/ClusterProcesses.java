@@ -8,6 +8,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +34,14 @@ final class ClusterProcesses implements AutoCloseable {
         this.groupCommands = groupCommands;
         this.logs = logs;
         this.settings = settings;
+    }
+
+    /** The first two ports of each host. With one, a process that restarts on it would begin a cluster of its own. */
+    static String seeds(Collection<String> hosts, int port) {
+        return hosts.stream()
+                .distinct()
+                .map(host -> host + ":" + port + "," + host + ":" + (port + 1))
+                .collect(Collectors.joining(","));
     }
 
     static String group(String name) {

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
@@ -262,15 +261,13 @@ final class ExchangeRun implements AutoCloseable {
 
     private Map<String, String> settings() {
         Map<String, String> settings = new LinkedHashMap<>();
-        int port = ports.base() + PORTS;
+        int port = FreePorts.firstOf(1) + 1;
         settings.put("exchange.members", String.valueOf(NODES));
         settings.put("exchange.hosts", String.join(",", ports.hosts()));
         settings.put("exchange.port", String.valueOf(ports.base()));
         settings.put("cluster.name", "chaos-" + UUID.randomUUID());
         settings.put("cluster.port", String.valueOf(port));
-        settings.put(
-                "cluster.members",
-                ports.hosts().stream().distinct().map(host -> host + ":" + port).collect(Collectors.joining(",")));
+        settings.put("cluster.members", ClusterProcesses.seeds(ports.hosts(), port));
         return settings;
     }
 

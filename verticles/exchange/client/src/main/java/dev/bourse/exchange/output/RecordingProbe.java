@@ -92,9 +92,10 @@ public final class RecordingProbe {
         try (Replay replay = Replay.open(archive, source, recording.id(), from, to - from)) {
             long deadline = System.nanoTime() + TIMEOUT_NANOS;
             while (replay.position() < to && (whole || first == NOTHING)) {
-                int read = replay.poll(handler, FRAGMENTS);
-                replay.pause(read);
-                if (read > 0) {
+                long before = replay.position();
+                replay.pause(replay.poll(handler, FRAGMENTS));
+                // Padding moves the position without a fragment.
+                if (replay.position() > before) {
                     deadline = System.nanoTime() + TIMEOUT_NANOS;
                 } else if (replay.isOver() || System.nanoTime() - deadline > 0) {
                     throw new IllegalStateException("recording " + recording.id()

@@ -59,7 +59,7 @@ final class JournalExport implements SequencedExchange.Listener, AutoCloseable {
                 JournalExport export = new JournalExport(new JournalWriter(file));
                 MediaDriver driver = MediaDriver.launch(contexts.driver(SignedTransport.ofClient(keys)));
                 Archive archive = ArchiveRecovery.launch(
-                        () -> contexts.archive(driver).controlChannel(null).controlChannelEnabled(false), lock);
+                        contexts.archive(driver).controlChannel(null).controlChannelEnabled(false));
                 AgentRunner transport = new AgentRunner(contexts.idle(), errors, null, new TransportAgent(archive))) {
             AgentRunner.startOnThread(transport);
             export.read(options, keys, contexts.idle());

@@ -71,8 +71,7 @@ final class NodeLock implements AutoCloseable {
         }
     }
 
-    /** Deletes the mark files of ended processes, and of components that failed to start. */
-    void removeMarks() {
+    private void removeMarks() {
         try {
             for (String mark : MARKS) {
                 Files.deleteIfExists(directory.resolve(mark));

@@ -225,7 +225,7 @@ public final class SequencerNode implements AutoCloseable {
                 .withTime(time);
         MediaDriver launchedDriver = MediaDriver.launch(contexts.driver(signedTransport));
         driver = launchedDriver;
-        Archive launchedArchive = ArchiveRecovery.launch(() -> contexts.archive(launchedDriver), lock);
+        Archive launchedArchive = ArchiveRecovery.launch(contexts.archive(launchedDriver));
         archive = launchedArchive;
         transport = new AgentRunner(contexts.idle(), errors, null, new TransportAgent(launchedArchive));
         AgentRunner.startOnThread(transport);

@@ -7,6 +7,7 @@ import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.shared.process.FreePorts;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.driver.MediaDriver;
+import io.aeron.protocol.HeaderFlyweight;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -89,6 +90,9 @@ class KilledNodeTest {
             }
             length.clear().putInt(0, (int) (PAGE - at % PAGE) + 64);
             channel.write(length.rewind(), at);
+            channel.write(
+                    ByteBuffer.wrap(new byte[] {HeaderFlyweight.HDR_TYPE_DATA}),
+                    at + HeaderFlyweight.TYPE_FIELD_OFFSET);
         }
     }
 }
