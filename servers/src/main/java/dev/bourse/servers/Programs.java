@@ -25,8 +25,23 @@ final class Programs {
 
     private Programs() {}
 
-    /** The folder of PostgreSQL, with {@code bin/postgres}. */
+    /**
+     * The folder of PostgreSQL, with {@code bin/postgres}. The variable {@code BOURSE_POSTGRES} can name an installed
+     * one.
+     */
     static Path postgres() {
+        String installed = System.getenv("BOURSE_POSTGRES");
+        if (installed == null || installed.isBlank()) {
+            return bundledPostgres();
+        }
+        if (!Files.isExecutable(Path.of(installed, "bin", "postgres"))) {
+            throw new StartFailure(
+                    "BOURSE_POSTGRES: '" + installed + "' is not allowed; allowed is a folder with bin/postgres");
+        }
+        return Path.of(installed).toAbsolutePath();
+    }
+
+    private static Path bundledPostgres() {
         String machine = System.getProperty("os.arch").equals("aarch64") ? "arm_64" : "x86_64";
         String archive = "/postgres-linux-" + machine + ".txz";
         return unpacked(POSTGRES, folder -> {

@@ -1,5 +1,6 @@
 package dev.bourse.reporting.model;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -166,7 +167,13 @@ public final class RowBatch {
     /** Changes of balances. */
     public Rows balances() {
         Rows rows = new Rows(Integer.class, Integer.class, Long.class);
-        balances.forEach((of, change) -> rows.put(of.account).put(of.asset).put(change));
+        // In the order of the index, the database finds its pages in the processor's cache.
+        balances.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey(
+                        Comparator.comparingInt(AccountAsset::account).thenComparingInt(AccountAsset::asset)))
+                .forEach(change -> rows.put(change.getKey().account)
+                        .put(change.getKey().asset)
+                        .put(change.getValue()));
         return rows;
     }
 

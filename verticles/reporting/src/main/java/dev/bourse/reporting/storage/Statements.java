@@ -1,6 +1,9 @@
 package dev.bourse.reporting.storage;
 
-/** The SQL of the writer. Each statement takes one array for each column, so that any number of rows is one call. */
+/**
+ * The SQL of the writer. Each statement takes one array for each column, so that any number of rows is one call.
+ * {@code unnest} stands after SELECT, because after FROM it would first copy each array into a table.
+ */
 final class Statements {
     /** Moves the position, unless another writer has moved it. */
     static final String MOVE_POSITION =
@@ -28,9 +31,10 @@ final class Statements {
 
     static final String ADD_ORDERS = """
         INSERT INTO reporting.orders
-        SELECT * FROM unnest($1::bigint[], $2::bigint[], $3::int[], $4::int[], $5::boolean[], $6::text[],
-          $7::bigint[], $8::bigint[], $9::bigint[], $10::bigint[], $11::bigint[], $12::bigint[], $13::boolean[],
-          $14::bigint[], $15::text[])
+        SELECT unnest($1::bigint[]), unnest($2::bigint[]), unnest($3::int[]), unnest($4::int[]),
+          unnest($5::boolean[]), unnest($6::text[]), unnest($7::bigint[]), unnest($8::bigint[]),
+          unnest($9::bigint[]), unnest($10::bigint[]), unnest($11::bigint[]), unnest($12::bigint[]),
+          unnest($13::boolean[]), unnest($14::bigint[]), unnest($15::text[])
         """;
 
     /** Costs more than a plain insert, even without a conflict. */
@@ -42,26 +46,28 @@ final class Statements {
 
     static final String ADD_EXECUTIONS = """
         INSERT INTO reporting.executions
-        SELECT * FROM unnest($1::bigint[], $2::bigint[], $3::bigint[], $4::bigint[], $5::int[], $6::int[], $7::int[],
-          $8::boolean[], $9::text[], $10::bigint[], $11::bigint[], $12::bigint[], $13::bigint[])\
+        SELECT unnest($1::bigint[]), unnest($2::bigint[]), unnest($3::bigint[]), unnest($4::bigint[]),
+          unnest($5::int[]), unnest($6::int[]), unnest($7::int[]), unnest($8::boolean[]), unnest($9::text[]),
+          unnest($10::bigint[]), unnest($11::bigint[]), unnest($12::bigint[]), unnest($13::bigint[])\
         """;
 
     static final String ADD_TRANSFERS = """
         INSERT INTO reporting.transfers
-        SELECT * FROM unnest($1::bigint[], $2::bigint[], $3::int[], $4::int[], $5::bigint[], $6::text[],
-          $7::text[], $8::text[], $9::bigint[], $10::bigint[], $11::text[])\
+        SELECT unnest($1::bigint[]), unnest($2::bigint[]), unnest($3::int[]), unnest($4::int[]),
+          unnest($5::bigint[]), unnest($6::text[]), unnest($7::text[]), unnest($8::text[]),
+          unnest($9::bigint[]), unnest($10::bigint[]), unnest($11::text[])\
         """;
 
     static final String CHANGE_BALANCES = """
         INSERT INTO reporting.balances AS b
-        SELECT * FROM unnest($1::int[], $2::int[], $3::bigint[])
+        SELECT unnest($1::int[]), unnest($2::int[]), unnest($3::bigint[])
         ON CONFLICT (account, asset) DO UPDATE SET amount = b.amount + excluded.amount\
         """;
 
     static final String MERGE_CANDLES = """
         INSERT INTO reporting.candles AS c
-        SELECT * FROM unnest($1::bigint[], $2::int[], $3::bigint[], $4::bigint[], $5::bigint[], $6::bigint[],
-          $7::bigint[], $8::int[])
+        SELECT unnest($1::bigint[]), unnest($2::int[]), unnest($3::bigint[]), unnest($4::bigint[]),
+          unnest($5::bigint[]), unnest($6::bigint[]), unnest($7::bigint[]), unnest($8::int[])
         ON CONFLICT (time, instrument) DO UPDATE SET high = greatest(c.high, excluded.high),
           low = least(c.low, excluded.low), close = excluded.close, quantity = c.quantity + excluded.quantity,
           trades = c.trades + excluded.trades\
