@@ -1,0 +1,55 @@
+import { html } from 'lit';
+import type { Transfer } from '../../../../clients/typescript/src/bourse.ts';
+import { ifOperator, showTo, STAFF } from '../../console/access.ts';
+import { get } from '../../console/calls.ts';
+import { formButton } from '../../console/form.ts';
+import { RemoteTable, SELDOM } from '../../console/loading.ts';
+import { badgeColumn, filterInput } from '../../console/parts.ts';
+import { timeText, wordText, type Values } from '../../console/values.ts';
+import { formatDecimal } from '../../format/number.ts';
+import { segments } from '../../kit/controls.ts';
+import type { Column } from '../../kit/table.ts';
+import type { Panel } from '../../workspace/panel.ts';
+import { APPROVAL_LIMIT, depositForm, FEE_WITHDRAWAL, formsOf } from './transfer-forms.ts';
+
+const STATUSES = ['requested', 'approved', 'paid', 'refused', ''].map((value) => ({ value, label: wordText(value || 'all') }));
+
+const COLUMNS: readonly Column<Transfer>[] = [
+  { title: 'Time', text: ({ creationTime }) => timeText(creationTime) },
+  { title: 'Account', text: ({ account }) => String(account), numeric: true },
+  { title: 'Type', text: ({ type }) => wordText(type) },
+  { title: 'Amount', text: ({ amount }) => amount, cell: ({ amount }) => formatDecimal(amount), numeric: true },
+  { title: 'Asset', text: ({ asset }) => asset },
+  badgeColumn('Status', ({ status }) => status),
+  { title: 'Reference', text: ({ reference, reason }) => (reason ? `${reference} (${reason})` : reference), wrap: true },
+  { title: '', cell: (transfer) => ifOperator(formsOf(transfer).map((form) => html`${formButton(form)} `)) },
+];
+
+/** The deposits and withdrawals of all accounts. At first it shows those that wait for an operator. */
+export function mount(panel: Panel): void {
+  showTo(panel, STAFF, (view) => {
+    let filter: Values = { status: 'requested' };
+    const narrow = (part: Values): void => {
+      filter = { ...filter, ...part };
+      list.restart();
+    };
+    const list = new RemoteTable<Transfer>(view, {
+      label: 'Transfers of all accounts',
+      columns: COLUMNS,
+      key: ({ id }) => id,
+      csv: 'transfers',
+      empty: 'There are no such transfers.',
+      every: SELDOM,
+      tools: () => [
+        segments({ label: 'Status', options: STATUSES, value: filter.status, change: (status) => narrow({ status }) }),
+        filterInput('Account', (account) => narrow({ account })),
+        ifOperator([formButton(depositForm()), formButton(FEE_WITHDRAWAL), formButton(APPROVAL_LIMIT, 'Approval limit')]),
+      ],
+      page: async (before) => {
+        const { transfers, next } = await get<{ transfers: Transfer[]; next?: string }>('/v1/transfers', { ...filter, before, limit: 500 });
+        return { rows: transfers, next };
+      },
+    });
+    return list.table.element;
+  });
+}

@@ -1,0 +1,74 @@
+import type { Transfer } from '../../../../clients/typescript/src/bourse.ts';
+import { change, get } from '../../console/calls.ts';
+import { openForm, type Form, type Input } from '../../console/form.ts';
+import { formatDecimal } from '../../format/number.ts';
+
+const ASSET: Input = { name: 'asset', label: 'Asset', value: 'USD' };
+const AMOUNT: Input = { name: 'amount', label: 'Amount' };
+const REFERENCE: Input = { name: 'reference', label: 'Reference', hint: 'The same reference is booked only once.' };
+
+export function depositForm(account?: number): Form {
+  return {
+    title: 'Book a deposit',
+    text: 'Use this for money or shares that have arrived. The balance changes at once.',
+    inputs: [{ name: 'account', label: 'Account', value: account?.toString() }, ASSET, AMOUNT, REFERENCE],
+    action: 'Book deposit',
+    done: 'The deposit is booked.',
+    submit: (values) => change('POST', '/v1/deposit', values),
+  };
+}
+
+export const FEE_WITHDRAWAL: Form = {
+  title: 'Withdraw fees of the exchange',
+  text: 'Account 0 receives all fees. The withdrawal then waits for an approval.',
+  inputs: [ASSET, AMOUNT, REFERENCE],
+  action: 'Withdraw fees',
+  submit: (values) => change('POST', '/v1/fees/withdrawal', values),
+};
+
+export const APPROVAL_LIMIT: Form = {
+  title: 'Approval limit',
+  inputs: [ASSET],
+  action: 'Show limit',
+  submit: async ({ asset }) => {
+    const path = `/v1/assets/${encodeURIComponent(asset)}/approvalLimit`;
+    const { amount } = await get<{ amount: string }>(path);
+    await openForm({
+      title: `Approval limit of ${asset}`,
+      inputs: [{ ...AMOUNT, value: amount, hint: 'Transfers up to this amount need no operator.' }],
+      action: 'Save',
+      done: 'The limit is changed.',
+      submit: (values) => change('PUT', path, values),
+    });
+  },
+};
+
+/** What an operator can do with a transfer in its present state. */
+export function formsOf({ id, type, status, amount, asset, account }: Transfer): readonly Form[] {
+  const path = `/v1/transfers/${id}`;
+  const text = `A ${type} of ${formatDecimal(amount)} ${asset}, account ${account}.`;
+  const step = (action: string, next: string): Form => ({
+    title: `${action}: transfer ${id}`,
+    text,
+    action,
+    done: `Transfer ${id} is ${next}.`,
+    submit: (values) => change('PUT', path, { status: next, ...values }),
+  });
+  const refusal = { ...step('Refuse', 'refused'), inputs: [{ name: 'reason', label: 'Reason' }], danger: true };
+  switch (status) {
+    case 'requested':
+      return [step('Approve', 'approved'), refusal];
+    case 'approved':
+      return [step('Mark as paid', 'paid'), refusal].map((form) => ({ ...form, text: `${text} Decide this only if no payment service is connected.`, danger: true }));
+    case 'paid':
+      return [{
+        title: `Correct transfer ${id}`,
+        text: `${text} The correction is a further transfer, which changes the balance at once.`,
+        inputs: [{ name: 'type', label: 'Type', options: ['withdrawal', 'deposit'] }, AMOUNT, REFERENCE],
+        action: 'Correct',
+        submit: (values) => change('POST', `${path}/correction`, values),
+      }];
+    case 'refused':
+      return [];
+  }
+}

@@ -1,0 +1,104 @@
+import { html } from 'lit';
+import { showTo, STAFF } from '../../console/access.ts';
+import { get } from '../../console/calls.ts';
+import { attempt } from '../../console/form.ts';
+import { badgeColumn, DetailedList, facts, filterInput, section } from '../../console/parts.ts';
+import { fieldsText, periodOf, timeText, wordText, type Values } from '../../console/values.ts';
+import { segments } from '../../kit/controls.ts';
+import { openDialog } from '../../kit/dialog.ts';
+import type { Column } from '../../kit/table.ts';
+import type { Panel } from '../../workspace/panel.ts';
+
+interface Entry {
+  readonly number: number;
+  readonly time: number;
+  readonly user: string;
+  readonly role: string;
+  readonly credential: string;
+  readonly address: string;
+  readonly call: string;
+  readonly parameters: object;
+  /** Absent while the call runs, and if the gateway died during the call. */
+  readonly status?: number;
+  readonly code?: string;
+  readonly oldValue?: object;
+  readonly newValue?: object;
+}
+
+interface Check {
+  readonly intact: boolean;
+  readonly last: number;
+  readonly hash: string;
+  readonly next?: number;
+  readonly broken?: number;
+  readonly fault?: string;
+}
+
+const SHOWN = ['changes', 'all'].map((value) => ({ value, label: wordText(value) }));
+
+const COLUMNS: readonly Column<Entry>[] = [
+  { title: 'Time', text: ({ time }) => timeText(time) },
+  { title: 'User', text: ({ user }) => user },
+  { title: 'Call', text: ({ call }) => call },
+  badgeColumn('Outcome', ({ status }) => (status === undefined ? 'unknown' : status < 400 ? 'done' : 'failed')),
+  { title: 'Parameters', text: ({ parameters }) => fieldsText(parameters) },
+];
+
+/** The audit log, newest first, and the check of its chain of hashes. */
+export function mount(panel: Panel): void {
+  showTo(panel, STAFF, (view) => {
+    let filter: Values = { show: 'changes' };
+    const narrow = (name: string) => (text: string): void => {
+      filter = { ...filter, [name]: text };
+      list.rows.restart();
+    };
+    const list = new DetailedList<Entry>(view, {
+      label: 'Audit log',
+      columns: COLUMNS,
+      key: ({ number }) => number,
+      csv: 'audit',
+      empty: 'No entry matches.',
+      tools: () => [
+        segments({ label: 'Entries', options: SHOWN, value: filter.show, change: narrow('show') }),
+        filterInput('User', narrow('user')),
+        filterInput('Call', narrow('call')),
+        filterInput('From', narrow('from'), 'date'),
+        filterInput('To', narrow('to'), 'date'),
+        html`<button type="button" class="button" @click=${() => attempt(checkChain(view.until))}>Check integrity</button>`,
+      ],
+      page: async (after) => {
+        const { from, to, ...others } = filter;
+        const query = { ...others, ...periodOf(from, to), order: 'newest', after, limit: 200 };
+        const { entries, next } = await get<{ entries: Entry[]; next?: number }>('/v1/audit', query);
+        return { rows: entries, next };
+      },
+      heading: ({ number, call }) => `Entry ${number}: ${call}`,
+      details: async (entry) => details(entry),
+    });
+    return list.element;
+  });
+}
+
+function details({ time, user, role, credential, address, status, code, parameters, oldValue, newValue }: Entry): unknown {
+  return [
+    section('Call', facts({ Time: timeText(time), User: user, Role: role, Credential: credential, Address: address, Status: status, Error: code })),
+    section('Parameters', fieldsText(parameters) || 'None'),
+    oldValue && section('Before', fieldsText(oldValue)),
+    newValue && section('After', fieldsText(newValue)),
+  ];
+}
+
+async function checkChain(until: AbortSignal): Promise<void> {
+  let check = await get<Check>('/v1/audit/check');
+  while (check.intact && check.next !== undefined) {
+    if (until.aborted) {
+      return;
+    }
+    check = await get<Check>('/v1/audit/check', { after: check.next });
+  }
+  const { intact, last, hash, broken, fault } = check;
+  await openDialog(intact ? 'The audit log is intact' : 'The audit log was changed', () => [
+    facts({ 'Broken entry': broken, Fault: fault, 'Last good entry': last, Hash: hash }),
+    html`<p class="quiet">Note the entry and its hash elsewhere. Only your note shows if the newest entries are removed.</p>`,
+  ]);
+}

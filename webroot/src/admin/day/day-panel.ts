@@ -1,0 +1,66 @@
+import { html } from 'lit';
+import { ifOperator, showTo, STAFF } from '../../console/access.ts';
+import { change, get } from '../../console/calls.ts';
+import { formButton, type Form, type Input } from '../../console/form.ts';
+import { OFTEN, RemoteTable } from '../../console/loading.ts';
+import { badge } from '../../console/parts.ts';
+import { timeText } from '../../console/values.ts';
+import type { Panel } from '../../workspace/panel.ts';
+import { scheduleOf, type Calendar, type ScheduledDay } from './schedule.ts';
+
+const WEEKDAY = new Intl.DateTimeFormat('en', { weekday: 'long', timeZone: 'UTC' });
+
+const OVERRIDES: readonly Form[] = [
+  override('open', 'Open now', 'Matching starts now.'),
+  { ...override('close', 'Close now', 'The market closes for the rest of the day.'), danger: true },
+  override('extend', 'Extend', 'The market closes later today.', { name: 'minutes', label: 'Minutes', value: '30' }),
+  override('holiday', 'Add holiday', 'The market stays closed on one of the coming 30 days.', { name: 'date', label: 'Date', type: 'date' }),
+];
+
+/** The phase of the whole market, the coming days, and their exceptions. */
+export function mount(panel: Panel): void {
+  showTo(panel, STAFF, (view) => {
+    let tools: unknown;
+    const days = new RemoteTable<ScheduledDay>(view, {
+      label: 'Trading days',
+      columns: [
+        { title: 'Date', text: ({ date }) => date },
+        { title: 'Day', text: ({ date }) => WEEKDAY.format(Date.parse(date)) },
+        { title: 'Schedule in UTC', text: ({ schedule }) => schedule, wrap: true },
+        { title: 'End of the day', text: ({ end }) => (end === undefined ? '' : timeText(end)) },
+      ],
+      key: ({ date }) => date,
+      every: OFTEN,
+      tools: () => tools,
+      page: async () => {
+        const [calendar, { halted }] = await Promise.all([get<Calendar>('/v1/calendar'), get<{ halted: boolean }>('/v1/market')]);
+        tools = html`<span data-testid="market-phase">${badge(halted ? 'halted' : calendar.phase)}</span>
+          <span class="quiet">Calendar: ${calendar.calendar}</span>
+          ${ifOperator([haltForm(halted), ...OVERRIDES].map((form) => formButton(form)))}`;
+        return { rows: scheduleOf(calendar) };
+      },
+    });
+    return days.table.element;
+  });
+}
+
+function haltForm(isHalted: boolean): Form {
+  return {
+    title: isHalted ? 'Resume all instruments' : 'Halt all instruments',
+    text: isHalted ? 'Each instrument returns to its phase.' : 'The exchange rejects all new orders. Open orders stay.',
+    action: isHalted ? 'Resume market' : 'Halt market',
+    danger: !isHalted,
+    submit: () => change('PUT', '/v1/market', { halted: !isHalted }),
+  };
+}
+
+function override(action: string, label: string, text: string, ...inputs: Input[]): Form {
+  return {
+    title: label,
+    text,
+    inputs: [...inputs, { name: 'reason', label: 'Reason' }],
+    action: label,
+    done: 'The calendar is changed.',
+    submit: (values) => change('POST', '/v1/calendar/override', { action, ...values }),
+  };
+}

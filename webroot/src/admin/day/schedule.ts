@@ -1,0 +1,28 @@
+import { timeText, wordText } from '../../console/values.ts';
+
+interface Day {
+  readonly date: string;
+  readonly end?: number;
+  /** The changes of the phase that are still to come. */
+  readonly phases: readonly { readonly phase: string; readonly time: number }[];
+}
+
+export interface Calendar {
+  readonly calendar: string;
+  readonly phase: string;
+  readonly days: readonly Day[];
+}
+
+export interface ScheduledDay extends Day {
+  readonly schedule: string;
+}
+
+/** Describes each day. A day without changes stays in the last phase of the day before. */
+export function scheduleOf(calendar: Calendar): readonly ScheduledDay[] {
+  let lasting = calendar.phase;
+  return calendar.days.map((day) => {
+    const changes = day.phases.map(({ phase, time }) => `${timeText(time).replace(`${day.date} `, '').replace(/:00$/, '')} ${wordText(phase)}`);
+    lasting = day.phases.at(-1)?.phase ?? lasting;
+    return { ...day, schedule: changes.join(' · ') || wordText(lasting) };
+  });
+}

@@ -1,0 +1,132 @@
+import { ifOperator, showTo, STAFF } from '../../console/access.ts';
+import { change, get } from '../../console/calls.ts';
+import { formButton, type Form } from '../../console/form.ts';
+import { OFTEN } from '../../console/loading.ts';
+import { badge, badgeColumn, DetailedList, facts, ruleSection, section, type ListOptions } from '../../console/parts.ts';
+import { filled, type Limits } from '../../console/values.ts';
+import type { Panel } from '../../workspace/panel.ts';
+
+interface Listing {
+  readonly symbol: string;
+  readonly base: string;
+  readonly quote: string;
+  readonly tickSize: string;
+  readonly lotSize: string;
+  readonly phase: string;
+  readonly makerFeeBps: number;
+  readonly takerFeeBps: number;
+  readonly delisted?: boolean;
+}
+
+const PHASES = ['pre-open', 'opening-auction', 'continuous', 'halted', 'volatility-auction', 'closing-auction', 'closed'];
+
+/** The rules by their names in the API. */
+const RULES = {
+  limits: {
+    title: 'Risk limits',
+    labels: { maxOrderQuantity: 'Quantity of an order', maxOrderValue: 'Value of an order', maxPosition: 'Position', maxDayVolume: 'Volume per day' },
+  },
+  priceBand: {
+    title: 'Price limits',
+    text: 'The collar limits the prices of orders. A trade outside the band starts an auction. An empty field is no limit.',
+    labels: { collarBps: 'Collar in bps', bandBps: 'Band in bps', referencePrice: 'Reference price' },
+  },
+  fees: { title: 'Fees', text: 'The fees apply to new orders.', labels: { makerFeeBps: 'Maker in bps', takerFeeBps: 'Taker in bps' } },
+};
+
+const NEW_ASSET: Form = {
+  title: 'New asset',
+  text: 'An asset is a currency or a security that accounts can hold.',
+  inputs: [{ name: 'symbol', label: 'Symbol' }, { name: 'decimals', label: 'Decimals', value: '0', hint: '0 for whole shares, 2 for cents' }],
+  action: 'Add asset',
+  done: 'The asset is added.',
+  submit: ({ symbol, decimals }) => change('POST', '/v1/assets', { symbol, decimals: Number(decimals) }),
+};
+
+const NEW_INSTRUMENT: Form = {
+  title: 'New instrument',
+  text: 'Both assets must exist. The instrument starts closed.',
+  inputs: [
+    { name: 'symbol', label: 'Symbol' },
+    { name: 'base', label: 'Traded asset', optional: true, hint: 'Empty is the asset with the same symbol.' },
+    { name: 'quote', label: 'Currency', value: 'USD' },
+    { name: 'tickSize', label: 'Tick', value: '0.01' },
+    { name: 'lotSize', label: 'Lot', value: '1' },
+    { name: 'referencePrice', label: 'Reference price', optional: true, hint: 'Empty is the price of the first trade.' },
+  ],
+  action: 'List instrument',
+  done: 'The instrument is listed. Change its phase to start trading.',
+  submit: (values) => change('POST', '/v1/instruments', { base: values.symbol, ...filled(values) }),
+};
+
+const LIST: ListOptions<Listing> = {
+  label: 'Instruments',
+  columns: [
+    { title: 'Symbol', text: ({ symbol }) => symbol },
+    badgeColumn('Phase', ({ phase, delisted }) => (delisted ? 'delisted' : phase)),
+    { title: 'Currency', text: ({ quote }) => quote },
+    { title: 'Tick', text: ({ tickSize }) => tickSize, numeric: true },
+    { title: 'Lot', text: ({ lotSize }) => lotSize, numeric: true },
+    { title: 'Maker bps', text: ({ makerFeeBps }) => String(makerFeeBps), numeric: true },
+    { title: 'Taker bps', text: ({ takerFeeBps }) => String(takerFeeBps), numeric: true },
+  ],
+  key: ({ symbol }) => symbol,
+  filter: true,
+  csv: 'instruments',
+  empty: 'Nothing is listed. Add a currency and a security as assets, then list an instrument.',
+  every: OFTEN,
+  tools: () => ifOperator([formButton(NEW_ASSET), formButton(NEW_INSTRUMENT)]),
+  page: async () => ({ rows: await listings() }),
+  heading: ({ symbol }) => symbol,
+  details,
+};
+
+/** The instruments of the exchange with their phases, limits and fees. */
+export function mount(panel: Panel): void {
+  showTo(panel, STAFF, (view) => new DetailedList(view, LIST).element);
+}
+
+async function listings(): Promise<readonly Listing[]> {
+  return (await get<{ instruments: Listing[] }>('/v1/instruments')).instruments;
+}
+
+async function details(selected: Listing): Promise<unknown> {
+  const listing = (await listings()).find(({ symbol }) => symbol === selected.symbol) ?? selected;
+  const { symbol, phase, base, quote, delisted } = listing;
+  if (delisted) {
+    return section('Trading', facts({ Phase: badge('delisted') }));
+  }
+  const path = `/v1/instruments/${encodeURIComponent(symbol)}`;
+  const rules = await get<Partial<Record<string, Limits>>>(`${path}/rules`);
+  return [
+    section('Trading', facts({ Phase: badge(phase), Assets: `${base} for ${quote}` }), ...tradingForms(listing, path).map((form) => formButton(form))),
+    Object.entries(RULES).map(([name, rule]) => ruleSection(symbol, rules[name] ?? {}, { ...rule, path: `${path}/${name}` })),
+  ];
+}
+
+function tradingForms({ symbol, phase }: Listing, path: string): readonly Form[] {
+  return [
+    {
+      title: `Phase of ${symbol}`,
+      text: 'Auctions collect orders, and match them at their end. A halted or closed instrument rejects new orders.',
+      inputs: [{ name: 'phase', label: 'Phase', options: PHASES, value: phase }],
+      action: 'Change phase',
+      submit: (values) => change('PUT', `${path}/phase`, values),
+    },
+    {
+      title: `Cancel all orders in ${symbol}`,
+      text: 'This cancels the orders of all accounts.',
+      action: 'Cancel orders',
+      danger: true,
+      done: `The orders in ${symbol} are cancelled.`,
+      submit: () => change('DELETE', `${path}/orders`),
+    },
+    {
+      title: `Delist ${symbol}`,
+      text: 'This cannot be undone. All orders are cancelled, and the symbol can never be used again.',
+      action: 'Delist',
+      danger: true,
+      submit: () => change('DELETE', path),
+    },
+  ];
+}

@@ -1,0 +1,126 @@
+import { html, nothing } from 'lit';
+import { ifOperator, showTo, STAFF, USERS } from '../../console/access.ts';
+import { change, get } from '../../console/calls.ts';
+import { formButton, showSecrets, type Form } from '../../console/form.ts';
+import { badge, badgeColumn, DetailedList, facts, filterInput, section } from '../../console/parts.ts';
+import { filled, timeText, wordText } from '../../console/values.ts';
+import { revokeButton, type Key } from '../../keys/key.ts';
+import type { Column } from '../../kit/table.ts';
+import type { Panel } from '../../workspace/panel.ts';
+import { accountDetails } from './account-details.ts';
+
+const PAGE = 500;
+
+interface User {
+  readonly user: string;
+  readonly role: string;
+  readonly creationTime: number;
+  readonly enabled: boolean;
+  readonly keys: number;
+  readonly account?: number;
+}
+
+const COLUMNS: readonly Column<User>[] = [
+  { title: 'User', text: (user) => user.user },
+  { title: 'Role', text: (user) => wordText(user.role) },
+  badgeColumn('Status', statusOf),
+  { title: 'Account', text: (user) => String(user.account ?? ''), numeric: true },
+  { title: 'Keys', text: (user) => String(user.keys), numeric: true },
+  { title: 'Created', text: (user) => timeText(user.creationTime) },
+];
+
+const NEW_USER: Form = {
+  title: 'New user',
+  inputs: [
+    { name: 'user', label: 'Name' },
+    { name: 'password', label: 'Password', type: 'password', hint: '12 characters or more' },
+    { name: 'role', label: 'Role', options: USERS },
+  ],
+  action: 'Create user',
+  done: 'The user can sign in now.',
+  submit: (values) => change('POST', '/v1/users', values),
+};
+
+/** All users with their roles, sessions, keys and accounts. */
+export function mount(panel: Panel): void {
+  showTo(panel, STAFF, (view) => {
+    let search = '';
+    const find = (text: string): void => {
+      search = text;
+      list.rows.restart();
+    };
+    const list = new DetailedList<User>(view, {
+      label: 'Users',
+      columns: COLUMNS,
+      key: ({ user }) => user,
+      csv: 'users',
+      empty: 'No user has this name, role or account.',
+      tools: () => [filterInput('Find user', find), ifOperator(formButton(NEW_USER))],
+      page: async (offset) => {
+        const { users, total } = await get<{ users: User[]; total: number }>('/v1/users', { search, offset, limit: PAGE });
+        const next = Number(offset) + PAGE;
+        return { rows: users, next: next < total ? next : undefined };
+      },
+      heading: ({ user }) => user,
+      details,
+    });
+    return list.element;
+  });
+}
+
+function statusOf({ enabled }: User): string {
+  return enabled ? 'enabled' : 'disabled';
+}
+
+async function details({ user: name }: User): Promise<unknown> {
+  const path = `/v1/users/${encodeURIComponent(name)}`;
+  const user = await get<User & { sessions: number; keyList: Key[] }>(path);
+  const keys = user.keyList.map((key) => html`<div class="console-buttons">
+    <span class="gap">${key.label || key.key} <span class="quiet">${key.scopes.join(', ')}</span></span>${ifOperator(revokeButton(`${path}/keys`, key))}
+  </div>`);
+  const access = facts({ Role: wordText(user.role), Status: badge(statusOf(user)), Sessions: user.sessions });
+  return [
+    section('Access', access, ...accessForms(user, path).map((form) => formButton(form))),
+    section('Keys', keys.length > 0 ? keys : 'None'),
+    user.account === undefined ? nothing : await accountDetails(user.account),
+  ];
+}
+
+function accessForms({ user, role, enabled, account }: User, path: string): readonly Form[] {
+  const toggle = enabled ? 'Disable' : 'Enable';
+  const newRole: Form = {
+    title: `Role of ${user}`,
+    text: 'All sessions of the user end, and all keys are revoked.',
+    inputs: [{ name: 'role', label: 'Role', options: USERS, value: role }],
+    action: 'Change role',
+    submit: (values) => change('PUT', `${path}/role`, values),
+  };
+  return [
+    {
+      title: `${toggle} ${user}`,
+      text: 'A disabled user can neither sign in nor use keys. Open orders stay.',
+      inputs: [{ name: 'reason', label: 'Reason', optional: !enabled }],
+      action: toggle,
+      danger: enabled,
+      submit: (values) => change('PUT', path, { enabled: !enabled, ...filled(values) }),
+    },
+    {
+      title: `End the sessions of ${user}`,
+      text: 'The user must sign in again. Keys and orders stay.',
+      action: 'End sessions',
+      danger: true,
+      submit: () => change('DELETE', `${path}/sessions`),
+    },
+    {
+      title: `Reset the password of ${user}`,
+      text: 'The user gets a random password. All sessions end, and all keys are revoked.',
+      action: 'Reset password',
+      danger: true,
+      submit: async () => {
+        const { password } = await change<{ password: string }>('PUT', `${path}/password`, {});
+        await showSecrets(`Password of ${user}`, { Password: password });
+      },
+    },
+    ...(account === undefined ? [newRole] : []),
+  ];
+}

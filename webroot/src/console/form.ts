@@ -1,0 +1,117 @@
+import { html, nothing, type TemplateResult } from 'lit';
+import { Problem } from '../../../clients/typescript/src/bourse.ts';
+import { messageOf } from '../account/problem-text.ts';
+import { field } from '../kit/controls.ts';
+import { openDialog } from '../kit/dialog.ts';
+import { toast } from '../kit/toast.ts';
+import { wordText, type Values } from './values.ts';
+import './console.css';
+
+export interface Input {
+  /** Name of the field in the API, so that an error of the server appears at its field. */
+  readonly name: string;
+  readonly label: string;
+  readonly value?: string | undefined;
+  readonly hint?: string | undefined;
+  readonly optional?: boolean;
+  readonly type?: 'password' | 'date' | 'file';
+  readonly autocomplete?: string;
+  /** Words of the API, or values with their texts. */
+  readonly options?: readonly (string | readonly [value: string, text: string])[];
+}
+
+export interface Form {
+  readonly title: string;
+  /** Says what will happen. */
+  readonly text?: unknown;
+  readonly inputs?: readonly Input[];
+  /** Text of the button that sends the form. */
+  readonly action: string;
+  /** The action harms somebody, so `Enter` alone does not start it. */
+  readonly danger?: boolean;
+  /** Message after a success. */
+  readonly done?: string;
+  submit(values: Values, data: FormData): Promise<unknown>;
+}
+
+/** Shows a form until it is sent without an error. Returns false if the user dismisses it. */
+export async function openForm({ title, text, inputs = [], action, danger = false, done, submit }: Form): Promise<boolean> {
+  let fault: { readonly message: string; readonly input: Input | undefined } | undefined;
+  let isSending = false;
+  const isSent = await openDialog<boolean>(title, (close, update) => {
+    const send = async (form: HTMLFormElement): Promise<void> => {
+      [fault, isSending] = [undefined, true];
+      update();
+      try {
+        const data = new FormData(form);
+        await submit(valuesOf(inputs, data), data);
+        close(true);
+      } catch (error) {
+        const input = inputs.find(({ name }) => error instanceof Problem && error.field === name);
+        [fault, isSending] = [{ message: messageOf(error), input }, false];
+        update();
+        form.querySelector<HTMLElement>('[aria-invalid=true]')?.focus();
+        if (!form.isConnected) {
+          toast(`${title}: ${fault.message}`, 'error');
+        }
+      }
+    };
+    const submitted = (event: SubmitEvent): void => {
+      event.preventDefault();
+      if (!isSending) {
+        void send(event.target as HTMLFormElement);
+      }
+    };
+    return html`<form class="stack console-form" @submit=${submitted}>
+      ${text && html`<div class="stack">${text}</div>`}
+      ${inputs.map((input) => inputField(input, fault?.input === input ? fault.message : undefined))}
+      ${fault && !fault.input ? html`<p class="error" role="alert">${fault.message}</p>` : nothing}
+      <div class="actions">
+        <button type="button" class="button" @click=${() => close()}>Back</button>
+        <button class="button ${danger ? 'danger' : 'primary'}" aria-disabled=${isSending} ?autofocus=${!danger && inputs.length === 0}>${action}</button>
+      </div>
+    </form>`;
+  });
+  if (isSent && done !== undefined) {
+    toast(done, 'success');
+  }
+  return isSent === true;
+}
+
+/** A button that opens a form, and has the text of its action. */
+export function formButton(form: Form, label = form.action): TemplateResult {
+  return html`<button type="button" class="button" title=${form.title} @click=${() => openForm(form)}>${label}</button>`;
+}
+
+/** Shows secrets that the server returns only once. */
+export function showSecrets(title: string, secrets: Values): Promise<void> {
+  const select = (event: Event): void => (event.target as HTMLInputElement).select();
+  return openDialog(title, (close) => html`<div class="stack console-form">
+    <p>Copy this now. It cannot be shown again.</p>
+    ${Object.entries(secrets).map(([label, secret]) => field(label, html`<input readonly .value=${secret} @focus=${select} />`))}
+    <div class="actions"><button type="button" class="button primary" @click=${() => close()}>Done</button></div>
+  </div>`);
+}
+
+/** Runs work that has no form, and shows its failure. */
+export function attempt(work: Promise<unknown>): void {
+  work.catch((error: unknown) => toast(messageOf(error), 'error'));
+}
+
+function valuesOf(inputs: readonly Input[], data: FormData): Values {
+  const textOf = ({ name, type }: Input): string => (type === 'password' ? String(data.get(name)) : String(data.get(name)).trim());
+  return Object.fromEntries(inputs.map((input) => [input.name, textOf(input)]));
+}
+
+function inputField(input: Input, error: string | undefined): TemplateResult {
+  const { name, label, value = '', hint, optional, type = 'text', options } = input;
+  const { autocomplete = type === 'password' ? 'new-password' : 'off' } = input;
+  const choices = options?.map((option) => {
+    const [word, text] = typeof option === 'string' ? [option, wordText(option)] : option;
+    return html`<option value=${word} ?selected=${word === value}>${text}</option>`;
+  });
+  const control = choices
+    ? html`<select name=${name} ?required=${!optional} aria-invalid=${error !== undefined}>${choices}</select>`
+    : html`<input name=${name} type=${type} value=${value} ?required=${!optional} aria-invalid=${error !== undefined} autocomplete=${autocomplete} autocapitalize="none" spellcheck="false" />`;
+  return field(label, control, { hint, error });
+}

@@ -1,0 +1,79 @@
+import { trading } from '../account/trading.ts';
+import { showTo, USERS } from '../console/access.ts';
+import { change, get, outdated } from '../console/calls.ts';
+import { formButton, showSecrets, type Form } from '../console/form.ts';
+import { RemoteTable } from '../console/loading.ts';
+import { filled, periodOf, timeText } from '../console/values.ts';
+import type { Column } from '../kit/table.ts';
+import type { Panel } from '../workspace/panel.ts';
+import { revokeButton, type Key } from './key.ts';
+
+/** The sets of scopes that each role can give to a key. */
+const SCOPES = {
+  trader: ['read', 'read, trade', 'read, trade, withdraw'],
+  operator: ['read', 'read, operate'],
+  auditor: ['read'],
+};
+
+const COLUMNS: readonly Column<Key>[] = [
+  { title: 'Label', text: (key) => key.label },
+  { title: 'Key', text: (key) => key.key },
+  { title: 'Scopes', text: (key) => key.scopes.join(', ') },
+  { title: 'Addresses', text: (key) => key.addresses.join(', ') || 'Any', wrap: true },
+  { title: 'Created', text: (key) => timeText(key.creationTime) },
+  { title: 'Expires', text: (key) => (key.expireTime === undefined ? 'Never' : timeText(key.expireTime)) },
+  { title: '', cell: (key) => revokeButton('/v1/key', key) },
+];
+
+const PASSWORD: Form = {
+  title: 'Change your password',
+  text: 'All your sessions end, and all your keys are revoked.',
+  inputs: [
+    { name: 'password', label: 'Current password', type: 'password', autocomplete: 'current-password' },
+    { name: 'newPassword', label: 'New password', type: 'password', hint: '12 characters or more' },
+  ],
+  action: 'Change password',
+  done: 'Your password is changed.',
+  submit: async (values) => {
+    await trading.bourse.call('PUT', '/v1/user/password', values);
+    await trading.session.signIn(trading.session.user, values.newPassword).catch(() => trading.session.ended());
+    outdated.emit();
+  },
+};
+
+/** The API keys and the password of the signed-in user. */
+export function mount(panel: Panel): void {
+  showTo(panel, USERS, (view) => {
+    const keys = new RemoteTable<Key>(view, {
+      label: 'API keys',
+      columns: COLUMNS,
+      key: ({ key }) => key,
+      empty: 'You have no keys. A program needs one to call the API in your name.',
+      tools: () => [formButton(newKey()), formButton(PASSWORD)],
+      page: async () => ({ rows: (await get<{ keys: Key[] }>('/v1/key')).keys }),
+    });
+    return keys.table.element;
+  });
+}
+
+function newKey(): Form {
+  return {
+    title: 'New API key',
+    inputs: [
+      { name: 'label', label: 'Label', hint: 'Such as the name of the program' },
+      { name: 'scopes', label: 'Scopes', options: SCOPES[trading.session.role ?? 'auditor'] },
+      { name: 'addresses', label: 'Addresses', optional: true, hint: 'Such as 192.0.2.0/24, with commas. Empty allows any.' },
+      { name: 'expireTime', label: 'Last day', type: 'date', optional: true, hint: 'Empty never expires.' },
+    ],
+    action: 'Create key',
+    submit: async ({ label, scopes, addresses, expireTime }) => {
+      const { key, secret } = await change<{ key: string; secret: string }>('POST', '/v1/key', filled({
+        label,
+        scopes: scopes.split(', '),
+        addresses: addresses.match(/[^\s,]+/g) ?? '',
+        expireTime: periodOf('', expireTime).endTime,
+      }));
+      await showSecrets(`Key ${label}`, { Key: key, Secret: secret });
+    },
+  };
+}

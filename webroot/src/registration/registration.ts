@@ -1,0 +1,173 @@
+import { html, nothing, type TemplateResult } from 'lit';
+import { Problem, randomId } from '../../../clients/typescript/src/bourse.ts';
+import { trading } from '../account/trading.ts';
+import { get } from '../console/calls.ts';
+import { attempt, openForm, type Form } from '../console/form.ts';
+import { badge, facts } from '../console/parts.ts';
+import { filled, type Values } from '../console/values.ts';
+import { formatDate } from '../format/time.ts';
+import { openDialog } from '../kit/dialog.ts';
+import { poll } from '../kit/schedule.ts';
+import { configuration } from '../shell/services.ts';
+import { countries, readDocument, type Verification } from './documents.ts';
+import './registration.css';
+
+const { bourse, session, account } = trading;
+
+const STEPS = ['User', 'Documents', 'Verification'];
+const CHECK_EVERY = 1_000;
+/** The default of gateway.max-document. It is checked first, because the account is opened before a file is sent. */
+const MOST_BYTES = 2_000_000;
+
+const EXPLANATIONS: Record<Verification['verification'], string> = {
+  none: 'The exchange has no documents of yours.',
+  pending: 'Your documents are being checked. You can close this window and come back later.',
+  verified: 'Your account is ready. Deposit money to start trading.',
+  rejected: 'Your documents were not accepted. You can send other ones.',
+  suspended: 'Your account is suspended. Contact the operator of the exchange.',
+};
+
+/** Leads from a new user to a verified account. It continues at the first step that is not done. */
+export function openRegistration(): void {
+  attempt(register());
+}
+
+async function register(): Promise<void> {
+  if (session.state !== 'in' && !(await openForm(userForm()))) {
+    return;
+  }
+  for (;;) {
+    const verification = await ownVerification();
+    const next = verification === undefined ? 'documents' : await showStatus(verification);
+    account.reload();
+    if (next === 'deposit') {
+      await openForm(await depositForm());
+    }
+    if (next !== 'documents' || !(await openForm(documentsForm()))) {
+      return;
+    }
+  }
+}
+
+/** Returns undefined if the user has no account. */
+async function ownVerification(): Promise<Verification | undefined> {
+  try {
+    const own = await get<{ account: number }>('/v1/account');
+    return await get<Verification>(`/v1/verification/${own.account}`);
+  } catch (error) {
+    if (error instanceof Problem && ['no-account', 'unknown-account'].includes(error.code)) {
+      return undefined;
+    }
+    throw error;
+  }
+}
+
+function steps(current: string): TemplateResult {
+  return html`<ol class="registration-steps">${STEPS.map((step) => html`<li aria-current=${step === current ? 'step' : nothing}>${step}</li>`)}</ol>`;
+}
+
+function userForm(): Form {
+  return {
+    title: 'Open an account',
+    text: steps('User'),
+    inputs: [
+      { name: 'user', label: 'User name', autocomplete: 'username', hint: '3 to 32 small letters, digits, dots, dashes or underscores' },
+      { name: 'password', label: 'Password', type: 'password', hint: '12 characters or more' },
+      { name: 'repeated', label: 'Password again', type: 'password' },
+    ],
+    action: 'Continue',
+    submit: async ({ user, password, repeated }) => {
+      check(password === repeated, 'repeated', 'The two passwords differ.');
+      await bourse.call('POST', '/v1/user', { user, password });
+      await session.signIn(user, password);
+    },
+  };
+}
+
+function documentsForm(): Form {
+  const note = configuration.value.demo
+    ? 'This exchange is a simulation. Any file will do, so send no real document.'
+    : 'The files are stored encrypted. Only operators and auditors can read them.';
+  return {
+    title: 'Prove your identity',
+    text: html`${steps('Documents')}<p>${note}</p>`,
+    inputs: [
+      { name: 'type', label: 'Kind of document', options: ['passport', 'identity-card', 'driving-licence', 'residence-permit'] },
+      { name: 'country', label: 'Country', options: [['', 'Choose…'], ...countries()] },
+      { name: 'expires', label: 'Valid until (optional)', type: 'date', optional: true },
+      { name: 'identity', label: 'Picture or PDF of the document', type: 'file', hint: 'Up to 2 MB' },
+      { name: 'address', label: 'Proof of address (optional)', type: 'file', optional: true },
+    ],
+    action: 'Send documents',
+    submit: sendDocuments,
+  };
+}
+
+async function sendDocuments({ type, country, expires }: Values, data: FormData): Promise<void> {
+  check(expires === '' || expires >= formatDate(Date.now()), 'expires', 'This document has expired.');
+  const described = { identity: filled({ type, country, expires }), address: { type: 'proof-of-address', country } };
+  const uploads = [];
+  for (const [name, description] of Object.entries(described)) {
+    const file = data.get(name) as File;
+    if (file.name !== '') {
+      check(file.size > 0 && file.size <= MOST_BYTES, name, `The file has ${file.size.toLocaleString('en')} bytes. Allowed is 1 byte to 2 MB.`);
+      uploads.push({ ...description, ...(await readDocument(file)) });
+    }
+  }
+  // An identity service may have verified the account after an attempt whose files did not arrive.
+  if ((await ownVerification())?.verification !== 'verified') {
+    await bourse.call('POST', '/v1/account', { documents: uploads.map(({ content, ...description }) => description) });
+  }
+  for (const { sha256, content } of uploads) {
+    await bourse.call('PUT', `/v1/account/documents/${sha256}`, { content }, { repeatable: true });
+  }
+}
+
+/** Follows the verification, and returns what the user wants to do next. */
+async function showStatus(first: Verification): Promise<'documents' | 'deposit' | undefined> {
+  let latest = first;
+  let redraw: () => void;
+  const answer = openDialog<'documents' | 'deposit'>('Your account', (close, update) => {
+    redraw = update;
+    const { verification, reason, documents } = latest;
+    const isReady = verification === 'verified';
+    return html`<div class="stack console-form">
+      ${steps('Verification')}
+      <p role="status">${EXPLANATIONS[verification]}</p>
+      ${facts({ Account: latest.account, Status: badge(verification), Reason: reason || undefined, Documents: documents.map(({ fileName }) => fileName).join(', ') })}
+      <div class="actions">
+        <button type="button" class="button" @click=${() => close()}>Close</button>
+        <button type="button" class="button ${verification === 'pending' ? '' : 'primary'}" ?hidden=${verification === 'suspended'} @click=${() => close(isReady ? 'deposit' : 'documents')}>${isReady ? 'Deposit money' : 'Send other documents'}</button>
+      </div>
+    </div>`;
+  });
+  const closed = new AbortController();
+  const follow = async (): Promise<void> => {
+    latest = await get<Verification>(`/v1/verification/${first.account}`);
+    redraw();
+  };
+  poll(CHECK_EVERY, follow, closed.signal);
+  return answer.finally(() => closed.abort());
+}
+
+async function depositForm(): Promise<Form> {
+  const { instruments } = await get<{ instruments: { quote: string }[] }>('/v1/instruments');
+  const currencies = [...new Set(instruments.map(({ quote }) => quote))];
+  const reference = randomId();
+  return {
+    title: 'Deposit money',
+    inputs: [
+      { name: 'amount', label: 'Amount', value: configuration.value.demo ? '10000' : '', hint: 'A large amount waits for an operator.' },
+      { name: 'asset', label: 'Currency', options: currencies.map((currency) => [currency, currency]) },
+    ],
+    action: 'Request deposit',
+    done: 'The deposit is requested. Your balance changes when it is paid.',
+    submit: (values) => bourse.call('POST', '/v1/deposit/request', { ...values, reference }, { repeatable: true }),
+  };
+}
+
+function check(isValid: boolean, field: string, message: string): void {
+  if (!isValid) {
+    throw new Problem(400, 'invalid-field', message, { field });
+  }
+}
