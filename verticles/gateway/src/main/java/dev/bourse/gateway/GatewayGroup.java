@@ -230,7 +230,9 @@ public final class GatewayGroup implements Group {
         Path password = options.storage().folder().resolve(FirstOperator.FILE);
         announcement = "The exchange accepts orders at " + address
                 + (Files.exists(password)
-                        ? System.lineSeparator() + "To sign in, use the name operator and the password in "
+                        ? System.lineSeparator()
+                                + "For the console, choose the layout Operate and sign in as operator with the"
+                                + " password in "
                                 + password.toAbsolutePath()
                         : "");
     }

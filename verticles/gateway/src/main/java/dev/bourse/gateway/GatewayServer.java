@@ -182,7 +182,7 @@ public final class GatewayServer extends VerticleBase {
                     guard.upgraded(request);
                     return sockets.open(connection, address);
                 }));
-        return management.start(firstPassword, socketServer::check).compose(started -> listen(router, guard));
+        return management.start(service, firstPassword, socketServer::check).compose(started -> listen(router, guard));
     }
 
     /** Adds the calls for the shared configuration, and copies the market to Redis. */

@@ -1,8 +1,11 @@
 package dev.bourse.gateway;
 
+import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.gateway.identity.Sessions;
 import dev.bourse.gateway.identity.Signatures;
+import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
+import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.port.SessionStore;
 import dev.bourse.gateway.service.AccountAccess;
 import dev.bourse.gateway.service.AccountCalls;
@@ -17,6 +20,7 @@ import dev.bourse.gateway.service.InternalUsers;
 import dev.bourse.gateway.service.KeyCalls;
 import dev.bourse.gateway.service.Passwords;
 import dev.bourse.gateway.service.PreferenceCalls;
+import dev.bourse.gateway.service.Registrations;
 import dev.bourse.gateway.service.UserCalls;
 import dev.bourse.gateway.service.UserChangeListener;
 import dev.bourse.gateway.service.UserChanges;
@@ -138,8 +142,8 @@ final class UserManagement {
      *
      * @param closeUnauthenticated closes the connections whose session or key has ended
      */
-    Future<Void> start(FirstPassword firstPassword, Runnable closeUnauthenticated) {
-        vertx.setPeriodic(CLEANUP_INTERVAL_MILLIS, timer -> deleteUnverified());
+    Future<Void> start(ExchangeService exchange, FirstPassword firstPassword, Runnable closeUnauthenticated) {
+        vertx.setPeriodic(CLEANUP_INTERVAL_MILLIS, timer -> deleteUnverified(exchange));
         return database.users()
                 .follow(new UserChangeListener(users, sessions, clock, closeUnauthenticated))
                 .onSuccess(loaded -> database.start(vertx))
@@ -153,9 +157,18 @@ final class UserManagement {
     }
 
     /** Deletes registered users that were not verified in time, so that others can register. */
-    private void deleteUnverified() {
-        users.registeredBefore(clock.millis()
-                        - options.registration().unverifiedLifetime().toMillis())
-                .forEach(changes::remove);
+    private void deleteUnverified(ExchangeService exchange) {
+        if (users.registered() == 0) {
+            return;
+        }
+        exchange.caughtUp().onSuccess(caughtUp -> {
+            Registrations review = Registrations.review(
+                    users,
+                    account ->
+                            exchange.model().account(account).map(Account::kyc).orElse(Kyc.PENDING),
+                    clock.millis() - options.registration().unverifiedLifetime().toMillis());
+            review.verified().forEach(user -> changes.change(user.name(), User::permanent));
+            review.expired().forEach(changes::remove);
+        });
     }
 }

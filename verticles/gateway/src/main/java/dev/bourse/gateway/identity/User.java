@@ -78,6 +78,11 @@ public record User(
         return next(enabled, registered && !verified, credentials, decided);
     }
 
+    /** Ends the time in which a registered user can expire. */
+    public User permanent() {
+        return next(enabled, false, credentials, claim);
+    }
+
     /** Adds an address from which the user has logged in. */
     public User withAddress(String address) {
         return with(credentials.withAddress(address));
