@@ -18,7 +18,7 @@ export default defineConfig({
   },
   plugins: [budget(600_000)],
   server: {
-    fs: { allow: ['.', '../clients/typescript'] },
+    fs: { allow: ['.', '../clients/typescript', '../docs/settings.md'] },
     proxy: {
       '/eventbus': { target: server, ws: true },
       '/v1': { target: server, ws: true },

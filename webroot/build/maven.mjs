@@ -23,6 +23,7 @@ const PAGE_INPUTS = [
     'src',
     'build',
     '../clients/typescript/src',
+    '../docs/settings.md',
 ];
 const TEST_INPUTS = [
     ...PAGE_INPUTS,

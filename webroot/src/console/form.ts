@@ -32,10 +32,13 @@ export interface Form {
   /** Message after a success. */
   readonly done?: string;
   submit(values: Values, data: FormData): Promise<unknown>;
+  /** Gets the result of `submit` when the form is closed. */
+  next?(result: unknown): unknown;
 }
 
 /** Shows a form until it is sent without an error. Returns false if the user dismisses it. */
-export async function openForm({ title, text, inputs = [], action, danger = false, done, submit }: Form): Promise<boolean> {
+export async function openForm(definition: Form): Promise<boolean> {
+  const { title, text, inputs = [], action, danger = false, done, submit, next } = definition;
   let fault: { readonly message: string; readonly input: Input | undefined } | undefined;
   let isSending = false;
   const isSent = await openDialog<boolean>(title, (close, update) => {
@@ -44,8 +47,10 @@ export async function openForm({ title, text, inputs = [], action, danger = fals
       update();
       try {
         const data = new FormData(form);
-        await submit(valuesOf(inputs, data), data);
+        const result = await submit(valuesOf(inputs, data), data);
         close(true);
+if (done !== undefined) { toast(done, 'success'); }
+next?.(result);
       } catch (error) {
         const input = inputs.find(({ name }) => error instanceof Problem && error.field === name);
         [fault, isSending] = [{ message: messageOf(error), input }, false];
@@ -72,9 +77,6 @@ export async function openForm({ title, text, inputs = [], action, danger = fals
       </div>
     </form>`;
   });
-  if (isSent && done !== undefined) {
-    toast(done, 'success');
-  }
   return isSent === true;
 }
 

@@ -66,14 +66,12 @@ function newKey(): Form {
       { name: 'expireTime', label: 'Last day', type: 'date', optional: true, hint: 'Empty never expires.' },
     ],
     action: 'Create key',
-    submit: async ({ label, scopes, addresses, expireTime }) => {
-      const { key, secret } = await change<{ key: string; secret: string }>('POST', '/v1/key', filled({
+    submit: ({ label, scopes, addresses, expireTime }) => change('POST', '/v1/key', filled({
         label,
         scopes: scopes.split(', '),
         addresses: addresses.match(/[^\s,]+/g) ?? '',
         expireTime: periodOf('', expireTime).endTime,
-      }));
-      await showSecrets(`Key ${label}`, { Key: key, Secret: secret });
-    },
+      })),
+next: ({ label, key, secret }: Key & { secret: string }) => showSecrets(`Key ${label}`, { Key: key, Secret: secret }),
   };
 }

@@ -1,8 +1,8 @@
+import { filled, periodOf } from '../console/values.ts';
 import { formatDecimal } from '../format/number.ts';
 import { formatMinute } from '../format/time.ts';
 
 const MICROS = 1_000;
-const DAY = 86_400_000;
 
 /** A row of a report. Columns without a value are absent. */
 export type Row = Readonly<Record<string, string | number>>;
@@ -161,19 +161,13 @@ export interface Filter {
 
 /** Returns the parameters of a report with these fields. Empty inputs have none. */
 export function queryOf(fields: readonly Field[], filter: Filter): Record<string, string | number> {
-  const query: Record<string, string | number> = {};
-  const add = (field: Field, name: string, text: string, value: () => string | number): void => {
-    if (fields.includes(field) && text.trim() !== '') {
-      query[name] = value();
-    }
+  const parameters = {
+    account: { account: filter.account.trim() },
+    symbol: { symbol: filter.symbol.trim().toUpperCase() },
+    period: periodOf(filter.from, filter.to),
+    date: { date: filter.date },
   };
-  const { account, symbol, from, to, date } = filter;
-  add('account', 'account', account, () => account.trim());
-  add('symbol', 'symbol', symbol, () => symbol.trim().toUpperCase());
-  add('period', 'startTime', from, () => Date.parse(from) * MICROS);
-  add('period', 'endTime', to, () => (Date.parse(to) + DAY) * MICROS);
-  add('date', 'date', date, () => date);
-  return query;
+  return filled(Object.assign({}, ...fields.map((field) => parameters[field])));
 }
 
 /** Returns the text of a value in a table. */

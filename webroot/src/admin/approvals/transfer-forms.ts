@@ -30,17 +30,18 @@ export const APPROVAL_LIMIT: Form = {
   title: 'Approval limit',
   inputs: [ASSET],
   action: 'Show limit',
-  submit: async ({ asset }) => {
+  next: openForm,
+submit: async ({ asset }): Promise<Form> => {
     const path = `/v1/assets/${encodeURIComponent(asset)}/approvalLimit`;
     const { amount } = await get<{ amount: string }>(path);
-    await openForm({
+    return {
       title: `Approval limit of ${asset}`,
       inputs: [{ ...AMOUNT, value: amount, hint: 'Transfers up to this amount need no operator.' }],
       action: 'Save',
       done: 'The limit is changed.',
       submit: (values) => change('PUT', path, values),
-    });
-  },
+};
+},
 };
 
 /** What an operator can do with a transfer in its present state. */

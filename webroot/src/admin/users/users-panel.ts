@@ -116,10 +116,8 @@ function accessForms({ user, role, enabled, account }: User, path: string): read
       text: 'The user gets a random password. All sessions end, and all keys are revoked.',
       action: 'Reset password',
       danger: true,
-      submit: async () => {
-        const { password } = await change<{ password: string }>('PUT', `${path}/password`, {});
-        await showSecrets(`Password of ${user}`, { Password: password });
-      },
+      submit: () => change('PUT', `${path}/password`, {}),
+next: ({ password }: { password: string }) => showSecrets(`Password of ${user}`, { Password: password }),
     },
     ...(account === undefined ? [newRole] : []),
   ];

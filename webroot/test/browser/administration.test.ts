@@ -1,0 +1,168 @@
+import { readFileSync } from 'node:fs';
+import { describe, it } from 'node:test';
+import type { Locator } from 'playwright-core';
+import { act, button, expectUsable, send } from './forms.ts';
+import { expect, newStock, newTrader, newUser, open, operator, signIn, unique, type Opened } from './harness/index.ts';
+
+describe('an operator', () => {
+  it('lists a stock, opens it, limits its orders, halts it and delists it', async () => {
+    const [symbol, trader] = [unique('Z').toUpperCase(), await newTrader()];
+    const { page, panel } = await openPanel('instruments');
+    const row = panel.getByRole('row', { name: symbol });
+
+    await act(panel, 'Add asset', { symbol });
+    await act(panel, 'List instrument', { symbol, referencePrice: '10.00' });
+    await panel.getByRole('searchbox').fill(symbol);
+    await row.press('Enter');
+    await act(panel, 'Change phase', { phase: 'continuous' });
+    await act(part(panel, 'Risk limits'), 'Edit', { maxOrderQuantity: '5' });
+    await trader.api.buy(symbol, 5, { price: '10.00' });
+    await expect(trader.api.buy(symbol, 6, { price: '10.00' })).rejects.toMatchObject({ status: 422 });
+    await expectUsable(page, '[data-panel=instruments]');
+
+    await act(panel, 'Change phase', { phase: 'halted' });
+    await expect(row).toContainText('Halted');
+    await act(panel, 'Delist');
+    await expect(row).toContainText('Delisted');
+    expect(await trader.api.orders()).toEqual([]);
+    await part(panel, 'Details').press('Escape');
+    await expect(row).toBeFocused();
+  });
+
+  it('limits and stops a trader, and finds it in the audit log', async () => {
+    const trader = await newTrader();
+    await trader.api.call('POST', '/v1/key', { label: 'robot' });
+    const { page, panel } = await openPanel('users', 'audit');
+
+    await enter(panel.getByLabel('Find user'), trader.name);
+    await panel.getByRole('row', { name: trader.name }).press('Enter');
+    await expect(part(panel, 'Balances')).toContainText('100,000.00');
+    await act(part(panel, 'Risk limits'), 'Edit', { maxOpenOrders: '7' });
+    await expect(part(panel, 'Risk limits')).toContainText('Open orders7');
+    await act(panel, 'Revoke');
+    await act(panel, 'Engage kill switch');
+    expect(await trader.api.call('GET', '/v1/account')).toMatchObject({ killed: true });
+    await act(panel, 'Disable', { reason: 'stolen laptop' });
+    await expect(trader.api.orders()).rejects.toMatchObject({ code: 'user-disabled' });
+
+    const audit = page.locator('[data-panel=audit]');
+    await enter(audit.getByRole('searchbox', { name: 'Call' }), 'changeUser');
+    await audit.getByRole('row', { name: 'stolen laptop' }).filter({ hasText: trader.name }).press('Enter');
+    await expect(part(audit, 'After')).toContainText('enabled: false, keys: []');
+    await button(audit, 'Check integrity').press('Enter');
+    await page.getByRole('dialog', { name: 'The audit log is intact' }).press('Escape');
+    await expectUsable(page, '[data-panel]');
+  });
+
+  it('approves one withdrawal and refuses another', async () => {
+    const trader = await newTrader();
+    for (const reference of ['house', 'yacht']) {
+      await trader.api.call('POST', '/v1/withdrawal', { asset: 'USD', amount: '30000', reference });
+    }
+    const { page, panel } = await openPanel('approvals');
+    await enter(panel.getByLabel('Account', { exact: true }), String(trader.account));
+    await expect(panel.locator('tbody tr')).toHaveCount(2);
+    await expectUsable(page, '[data-panel=approvals]');
+
+    await act(panel.getByRole('row', { name: 'house' }), 'Approve');
+    await act(panel.getByRole('row', { name: 'yacht' }), 'Refuse', { reason: 'unknown bank' });
+
+    await expect(panel).toContainText('There are no such transfers');
+    expect((await trader.api.call('GET', '/v1/account')).balances).toMatchObject([{ available: '70000.00' }]);
+    await button(panel, 'Approval limit').press('Enter');
+    await send(page);
+    await expect(page.getByLabel('Amount')).toHaveValue('10000.00');
+  });
+
+  it('changes a setting, and reverts it from the history', async () => {
+    const { page, panel } = await openPanel('configuration');
+    const row = panel.getByRole('row', { name: 'gateway.max-limited' }).first();
+    await panel.getByRole('searchbox').fill('gateway.max-limited');
+
+    await button(row, 'Edit').press('Enter');
+    await send(page, { values: 'many' });
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('allowed is a whole number');
+    await send(page, { values: '54321' });
+    await expect(page.getByRole('dialog')).toBeHidden();
+    await expect(row).toContainText('54321');
+    await expectUsable(page, '[data-panel=configuration]');
+
+    await panel.getByRole('radio', { name: 'Settings' }).press('ArrowRight');
+    await expect(row).toContainText(/operator.*default → 54321/s);
+    await act(row, 'Revert');
+    await expect(row).toContainText('54321 → default');
+  });
+
+  it('halts and resumes the market, and adds a holiday', async (test) => {
+    const { api } = await operator();
+    const { page, panel } = await openPanel('day');
+    test.after(() => api.call('PUT', '/v1/market', { halted: false }).catch(() => undefined));
+
+    await act(panel, 'Halt market');
+    await expect(page.getByTestId('market-phase')).toHaveText('Halted');
+    await act(panel, 'Resume market');
+    await expect(page.getByTestId('market-phase')).toHaveText('Continuous');
+
+    const day = panel.getByRole('row').filter({ hasNotText: 'Closed' }).nth(5);
+    const date = await day.getByRole('cell').first().innerText();
+    await act(panel, 'Add holiday', { date, reason: 'maintenance' });
+    await expect(panel.locator(`[data-key="${date}"]`)).toContainText('Closed');
+    await expectUsable(page, '[data-panel=day]');
+  });
+
+  it('reads the trades of a stock, and saves them as a file', async () => {
+    const { symbol } = await newStock();
+    const { api } = await operator();
+    await expect.poll(async () => (await api.call('GET', `/v1/reports/trades?symbol=${symbol}`).catch(() => ({}))).rows?.length).toBe(2);
+    const { page, panel } = await openPanel('reports');
+
+    await enter(panel.getByLabel('Symbol'), symbol.toLowerCase());
+    await expect(panel.locator('tbody tr')).toHaveText([new RegExp(symbol), new RegExp(symbol)]);
+    await expectUsable(page, '[data-panel=reports]');
+    const [file] = await Promise.all([page.waitForEvent('download'), button(panel, 'CSV').press('Enter')]);
+
+    expect(readFileSync(await file.path(), 'utf8')).toContain(symbol);
+  });
+});
+
+describe('the console', () => {
+  it('shows a visitor the way in, lets an auditor only read, and survives a lost connection', async () => {
+    const auditor = await newUser();
+    await (await operator()).api.call('PUT', `/v1/users/${auditor.name}/role`, { role: 'auditor' });
+    const { page, network } = await open({ path: '?panels=users' });
+    const panel = page.locator('[data-panel=users]');
+    await expect(panel).toContainText('.bourse/gateway/operator-password');
+
+    network.freeze(/users/);
+    await signIn(page, auditor);
+    await expect(panel).toHaveAttribute('data-status', 'loading');
+    network.restore();
+    await panel.locator('[data-key=operator]').press('Enter');
+    await expect(part(panel, 'Access')).toContainText('Operator');
+    await expect(panel.getByRole('button', { name: /Create user|Disable/ })).toHaveCount(0);
+
+    network.disconnect();
+    await expect(panel).toHaveAttribute('data-status', 'disconnected');
+    await expect(panel.locator('[data-key=operator]')).toBeVisible();
+    network.restore();
+    await expect(panel).toHaveAttribute('data-status', /reconnected|ready/);
+
+    await page.getByTestId('trade-user').press('Enter');
+    await page.getByText('Sign out').click();
+    await expect(panel.locator('table')).toHaveCount(0);
+  });
+});
+
+async function openPanel(...ids: string[]): Promise<Opened & { panel: Locator }> {
+  const opened = await open({ path: `?panels=${ids}`, user: await operator() });
+  return { ...opened, panel: opened.page.locator(`[data-panel=${ids[0]}]`) };
+}
+
+function part(panel: Locator, name: string): Locator {
+  return panel.getByRole('group', { name, exact: true });
+}
+
+async function enter(field: Locator, text: string): Promise<void> {
+  await field.fill(text);
+  await field.press('Enter');
+}

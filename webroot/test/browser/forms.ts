@@ -1,0 +1,34 @@
+import type { Locator, Page } from 'playwright-core';
+import { clipped, expect, NARROW, violations, WIDE } from './harness/index.ts';
+
+type Entries = Readonly<Record<string, string>>;
+
+export function button(within: Page | Locator, name: string): Locator {
+  return within.getByRole('button', { name, exact: true });
+}
+
+/** Fills in the open form by the names of its fields, and sends it with the keyboard. */
+export async function send(page: Page, entries: Entries = {}): Promise<void> {
+  const form = page.locator('dialog[open] form');
+  for (const [name, value] of Object.entries(entries)) {
+    const control = form.locator(`[name=${name}]`);
+    await ((await control.evaluate(({ localName }) => localName)) === 'select' ? control.selectOption(value) : control.fill(value));
+  }
+  await form.locator('button:not([type])').press('Enter');
+}
+
+/** Opens the form behind a button, sends it, and waits until the server has accepted it. */
+export async function act(within: Locator, name: string, entries: Entries = {}): Promise<void> {
+  await button(within, name).press('Enter');
+  await send(within.page(), entries);
+  await expect(within.page().locator('dialog form')).toHaveText([]);
+}
+
+/** Checks that a part of the page is accessible, and fits on a small screen and on a large one. */
+export async function expectUsable(page: Page, selector: string): Promise<void> {
+  expect(await violations(page, selector)).toEqual([]);
+  for (const size of [NARROW, WIDE]) {
+    await page.setViewportSize(size);
+    await expect.poll(() => clipped(page, selector)).toEqual([]);
+  }
+}
