@@ -78,4 +78,61 @@ export const PANELS: readonly PanelType[] = [
   // The running system
 
   // Administration
+  {
+    id: 'reports',
+    title: 'Reports',
+    group: 'Trading',
+    needs: 'trading',
+    load: () => import('./reports/reports-panel.ts'),
+  },
+  { id: 'keys', title: 'API keys', group: 'Trading', needs: 'trading', load: () => import('./keys/keys-panel.ts') },
+  {
+    id: 'instruments',
+    title: 'Instruments',
+    group: 'Operator',
+    needs: 'trading',
+    load: () => import('./admin/instruments/instruments-panel.ts'),
+  },
+  {
+    id: 'day',
+    title: 'Trading day',
+    group: 'Operator',
+    needs: 'trading',
+    load: () => import('./admin/day/day-panel.ts'),
+  },
+  {
+    id: 'users',
+    title: 'Users',
+    group: 'Operator',
+    needs: 'trading',
+    load: () => import('./admin/users/users-panel.ts'),
+  },
+  {
+    id: 'kyc',
+    title: 'Verification',
+    group: 'Operator',
+    needs: 'trading',
+    load: () => import('./admin/kyc/kyc-panel.ts'),
+  },
+  {
+    id: 'approvals',
+    title: 'Approvals',
+    group: 'Operator',
+    needs: 'trading',
+    load: () => import('./admin/approvals/approvals-panel.ts'),
+  },
+  {
+    id: 'audit',
+    title: 'Audit log',
+    group: 'Operator',
+    needs: 'trading',
+    load: () => import('./admin/audit/audit-panel.ts'),
+  },
+  {
+    id: 'configuration',
+    title: 'Configuration',
+    group: 'Operator',
+    needs: 'trading',
+    load: () => import('./admin/configuration/configuration-panel.ts'),
+  },
 ];

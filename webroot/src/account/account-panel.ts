@@ -1,7 +1,7 @@
 import { html, render } from 'lit';
 import { onNextFrame } from '../kit/schedule.ts';
 import type { Panel, PanelStatus } from '../workspace/panel.ts';
-import { signInButtons } from './sign-in-dialog.ts';
+import { registrationButton, signInButtons } from './sign-in-dialog.ts';
 import { trading } from './trading.ts';
 
 const { session, account } = trading;
@@ -53,7 +53,8 @@ function notice({ purpose }: AccountView): unknown {
       <div class="actions">${signInButtons()}</div>`;
   }
   if (account.state === 'no-account') {
-    return html`<p>Open an account to ${purpose}.</p>`;
+    return html`<p>Open an account to ${purpose}.</p>
+      ${registrationButton('Open an account')}`;
   }
   return account.state === 'out'
     ? html`<p>An ${session.role} has no account. Sign in as a trader to ${purpose}.</p>`

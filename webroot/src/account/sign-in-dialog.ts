@@ -33,8 +33,19 @@ export function openSignIn(_from?: Element): void {
       <div class="actions">
         <button class="button primary" ?disabled=${isSending}>Sign in</button>
       </div>
+      <p class="quiet">New here? ${registrationButton('Open an account', close)}</p>
     </form>`;
   });
+}
+
+/** Opens the registration at the user's next step. */
+export function registrationButton(label: string, before?: () => void): TemplateResult {
+  const open = async (): Promise<void> => {
+    const { openRegistration } = await import('../registration/registration.ts');
+    before?.();
+    openRegistration();
+  };
+  return html`<button type="button" class="button" @click=${open}>${label}</button>`;
 }
 
 /** The buttons "Sign in" and "Try it". Only those of the header have test ids. */

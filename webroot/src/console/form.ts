@@ -49,8 +49,10 @@ export async function openForm(definition: Form): Promise<boolean> {
         const data = new FormData(form);
         const result = await submit(valuesOf(inputs, data), data);
         close(true);
-if (done !== undefined) { toast(done, 'success'); }
-next?.(result);
+        if (done !== undefined) {
+          toast(done, 'success');
+        }
+        next?.(result);
       } catch (error) {
         const input = inputs.find(({ name }) => error instanceof Problem && error.field === name);
         [fault, isSending] = [{ message: messageOf(error), input }, false];
@@ -73,7 +75,13 @@ next?.(result);
       ${fault && !fault.input ? html`<p class="error" role="alert">${fault.message}</p>` : nothing}
       <div class="actions">
         <button type="button" class="button" @click=${() => close()}>Back</button>
-        <button class="button ${danger ? 'danger' : 'primary'}" aria-disabled=${isSending} ?autofocus=${!danger && inputs.length === 0}>${action}</button>
+        <button
+          class="button ${danger ? 'danger' : 'primary'}"
+          aria-disabled=${isSending}
+          ?autofocus=${!danger && inputs.length === 0}
+        >
+          ${action}
+        </button>
       </div>
     </form>`;
   });
@@ -82,17 +90,23 @@ next?.(result);
 
 /** A button that opens a form, and has the text of its action. */
 export function formButton(form: Form, label = form.action): TemplateResult {
-  return html`<button type="button" class="button" title=${form.title} @click=${() => openForm(form)}>${label}</button>`;
+  return html`<button type="button" class="button" title=${form.title} @click=${() => openForm(form)}>
+    ${label}
+  </button>`;
 }
 
 /** Shows secrets that the server returns only once. */
 export function showSecrets(title: string, secrets: Values): Promise<void> {
   const select = (event: Event): void => (event.target as HTMLInputElement).select();
-  return openDialog(title, (close) => html`<div class="stack console-form">
-    <p>Copy this now. It cannot be shown again.</p>
-    ${Object.entries(secrets).map(([label, secret]) => field(label, html`<input readonly .value=${secret} @focus=${select} />`))}
-    <div class="actions"><button type="button" class="button primary" @click=${() => close()}>Done</button></div>
-  </div>`);
+  return openDialog(
+    title,
+    (close) =>
+      html`<div class="stack console-form">
+        <p>Copy this now. It cannot be shown again.</p>
+        ${Object.entries(secrets).map(([label, secret]) => field(label, html`<input readonly .value=${secret} @focus=${select} />`))}
+        <div class="actions"><button type="button" class="button primary" @click=${() => close()}>Done</button></div>
+      </div>`,
+  );
 }
 
 /** Runs work that has no form, and shows its failure. */
@@ -101,7 +115,8 @@ export function attempt(work: Promise<unknown>): void {
 }
 
 function valuesOf(inputs: readonly Input[], data: FormData): Values {
-  const textOf = ({ name, type }: Input): string => (type === 'password' ? String(data.get(name)) : String(data.get(name)).trim());
+  const textOf = ({ name, type }: Input): string =>
+    type === 'password' ? String(data.get(name)) : String(data.get(name)).trim();
   return Object.fromEntries(inputs.map((input) => [input.name, textOf(input)]));
 }
 
@@ -113,7 +128,18 @@ function inputField(input: Input, error: string | undefined): TemplateResult {
     return html`<option value=${word} ?selected=${word === value}>${text}</option>`;
   });
   const control = choices
-    ? html`<select name=${name} ?required=${!optional} aria-invalid=${error !== undefined}>${choices}</select>`
-    : html`<input name=${name} type=${type} value=${value} ?required=${!optional} aria-invalid=${error !== undefined} autocomplete=${autocomplete} autocapitalize="none" spellcheck="false" />`;
+    ? html`<select name=${name} ?required=${!optional} aria-invalid=${error !== undefined}>
+        ${choices}
+      </select>`
+    : html`<input
+        name=${name}
+        type=${type}
+        value=${value}
+        ?required=${!optional}
+        aria-invalid=${error !== undefined}
+        autocomplete=${autocomplete}
+        autocapitalize="none"
+        spellcheck="false"
+      />`;
   return field(label, control, { hint, error });
 }

@@ -53,7 +53,10 @@ export function keepLoaded<T>(view: View, { load, show, every }: Source<T>): () 
   };
   whileVisible(view, (until) => {
     closeOn(until, cancel);
-    closeOn(until, feed.status(({ phase }) => phase === 'lost' && !hasFailed && void read()));
+    closeOn(
+      until,
+      feed.status(({ phase }) => phase === 'lost' && !hasFailed && void read()),
+    );
     outdated.on(read, until);
     void read();
   });
@@ -82,7 +85,10 @@ export class RemoteTable<Row> {
   /** The user waits for the next rows, so they must not be held back. */
   private isAwaited = false;
 
-  constructor(view: View, private readonly options: RemoteOptions<Row>) {
+  constructor(
+    view: View,
+    private readonly options: RemoteOptions<Row>,
+  ) {
     this.table = new DataTable({ ...options, tools: () => this.tools() });
     view.panel.status('loading');
     outdated.on(() => (this.isAwaited = true), view.until);
@@ -115,8 +121,14 @@ export class RemoteTable<Row> {
   }
 
   private tools(): unknown {
-    const more = html`<button type="button" class="button ghost" @click=${() => this.restart(this.pages + 1)}>Load more</button>`;
-    return [this.options.tools?.(), iconButton('refresh', 'Refresh', () => outdated.emit()), this.hasMore ? more : nothing];
+    const more = html`<button type="button" class="button ghost" @click=${() => this.restart(this.pages + 1)}>
+      Load more
+    </button>`;
+    return [
+      this.options.tools?.(),
+      iconButton('refresh', 'Refresh', () => outdated.emit()),
+      this.hasMore ? more : nothing,
+    ];
   }
 }
 

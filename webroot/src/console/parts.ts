@@ -28,7 +28,13 @@ export function badgeColumn<Row>(title: string, text: (row: Row) => string): Col
 
 export function facts(values: Readonly<Record<string, unknown>>): TemplateResult {
   const known = Object.entries(values).filter(([, value]) => value !== undefined);
-  return html`<dl class="facts">${known.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`;
+  return html`<dl class="facts">
+    ${known.map(
+      ([name, value]) =>
+        html`<dt>${name}</dt>
+          <dd>${value}</dd>`,
+    )}
+  </dl>`;
 }
 
 /** A titled part of the details, with buttons for operators. */
@@ -51,19 +57,40 @@ export interface Rule {
 /** Shows the limits of an instrument or account, with a form to change them. */
 export function ruleSection(subject: string, limits: Limits, rule: Rule): TemplateResult {
   const { title, path, labels, text = 'An empty field is no limit, and 0 allows nothing.' } = rule;
-  const inputs = Object.entries(labels).map(([name, label]) => ({ name, label, value: String(limits[name] ?? ''), optional: true }));
+  const inputs = Object.entries(labels).map(([name, label]) => ({
+    name,
+    label,
+    value: String(limits[name] ?? ''),
+    optional: true,
+  }));
   const shown = inputs.map(({ label, value }) => [label, value === '' ? 'None' : formatDecimal(value)]);
   const submit = async (values: Values): Promise<unknown> => {
     const edited = editedLimits(limits, values);
     return Object.keys(edited).length > 0 && change('PUT', path, edited);
   };
-  return section(title, facts(Object.fromEntries(shown)), formButton({ title: `${title} of ${subject}`, text, inputs, action: 'Save', submit }, 'Edit'));
+  return section(
+    title,
+    facts(Object.fromEntries(shown)),
+    formButton({ title: `${title} of ${subject}`, text, inputs, action: 'Save', submit }, 'Edit'),
+  );
 }
 
 /** A field of a toolbar that filters at the server. It applies on `Enter`, or when the focus leaves it. */
-export function filterInput(label: string, changed: (text: string) => void, type = 'search', value = ''): TemplateResult {
+export function filterInput(
+  label: string,
+  changed: (text: string) => void,
+  type = 'search',
+  value = '',
+): TemplateResult {
   const apply = (event: Event): void => changed((event.target as HTMLInputElement).value.trim());
-  const input = html`<input class="console-filter" type=${type} value=${value} placeholder=${label} aria-label=${label} @change=${apply} />`;
+  const input = html`<input
+    class="console-filter"
+    type=${type}
+    value=${value}
+    placeholder=${label}
+    aria-label=${label}
+    @change=${apply}
+  />`;
   return type === 'date' ? html`<label><span class="quiet">${label}</span> ${input}</label>` : input;
 }
 
@@ -81,13 +108,19 @@ export class DetailedList<Row> {
   private readonly selected = new Value<Row | undefined>(undefined);
   private readonly pane = make('div', 'scroll console-details');
 
-  constructor({ panel, until }: View, private readonly options: ListOptions<Row>) {
+  constructor(
+    { panel, until }: View,
+    private readonly options: ListOptions<Row>,
+  ) {
     const { pane, selected } = this;
-    this.rows = new RemoteTable({ panel, until }, {
-      ...options,
-      activate: (row) => selected.set(row),
-      isSelected: (row) => selected.value !== undefined && options.key(row) === options.key(selected.value),
-    });
+    this.rows = new RemoteTable(
+      { panel, until },
+      {
+        ...options,
+        activate: (row) => selected.set(row),
+        isSelected: (row) => selected.value !== undefined && options.key(row) === options.key(selected.value),
+      },
+    );
     this.element = make('div', 'console-list', this.rows.table.element, pane);
     Object.assign(pane, { role: 'group', ariaLabel: 'Details', tabIndex: 0 });
     pane.addEventListener('keydown', ({ key }) => key === 'Escape' && this.close());
@@ -99,7 +132,9 @@ export class DetailedList<Row> {
     this.rows.table.refresh();
     this.pane.hidden = row === undefined;
     if (row !== undefined) {
-      const head = html`<div class="toolbar"><b class="gap">${heading(row)}</b>${iconButton('close', 'Close details', () => this.close())}</div>`;
+      const head = html`<div class="toolbar">
+        <b class="gap">${heading(row)}</b>${iconButton('close', 'Close details', () => this.close())}
+      </div>`;
       const show = (content: unknown): void => void render([head, content], this.pane);
       show(html`<p class="nothing">Loading…</p>`);
       this.pane.focus();
@@ -115,7 +150,12 @@ export class DetailedList<Row> {
 }
 
 /** Shows the table for a choice, below a toolbar that makes the choice. */
-export function showChosen<T>({ panel, until }: View, choice: Value<T>, tools: () => unknown, build: (chosen: T, view: View) => Node): void {
+export function showChosen<T>(
+  { panel, until }: View,
+  choice: Value<T>,
+  tools: () => unknown,
+  build: (chosen: T, view: View) => Node,
+): void {
   const toolbar = make('div', 'toolbar');
   const body = make('div', 'console-list');
   panel.root.append(toolbar, body);

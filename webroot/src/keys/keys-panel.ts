@@ -62,16 +62,27 @@ function newKey(): Form {
     inputs: [
       { name: 'label', label: 'Label', hint: 'Such as the name of the program' },
       { name: 'scopes', label: 'Scopes', options: SCOPES[trading.session.role ?? 'auditor'] },
-      { name: 'addresses', label: 'Addresses', optional: true, hint: 'Such as 192.0.2.0/24, with commas. Empty allows any.' },
+      {
+        name: 'addresses',
+        label: 'Addresses',
+        optional: true,
+        hint: 'Such as 192.0.2.0/24, with commas. Empty allows any.',
+      },
       { name: 'expireTime', label: 'Last day', type: 'date', optional: true, hint: 'Empty never expires.' },
     ],
     action: 'Create key',
-    submit: ({ label, scopes, addresses, expireTime }) => change('POST', '/v1/key', filled({
-        label,
-        scopes: scopes.split(', '),
-        addresses: addresses.match(/[^\s,]+/g) ?? '',
-        expireTime: periodOf('', expireTime).endTime,
-      })),
-next: ({ label, key, secret }: Key & { secret: string }) => showSecrets(`Key ${label}`, { Key: key, Secret: secret }),
+    submit: ({ label, scopes, addresses, expireTime }) =>
+      change(
+        'POST',
+        '/v1/key',
+        filled({
+          label,
+          scopes: scopes.split(', '),
+          addresses: addresses.match(/[^\s,]+/g) ?? '',
+          expireTime: periodOf('', expireTime).endTime,
+        }),
+      ),
+    next: ({ label, key, secret }: Key & { secret: string }) =>
+      showSecrets(`Key ${label}`, { Key: key, Secret: secret }),
   };
 }

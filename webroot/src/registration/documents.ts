@@ -26,7 +26,9 @@ export interface Verification {
 }
 
 /** Returns the description of a file, and its content as the API takes it. */
-export async function readDocument(file: File): Promise<Pick<KycDocument, 'fileName' | 'bytes' | 'sha256'> & { content: string }> {
+export async function readDocument(
+  file: File,
+): Promise<Pick<KycDocument, 'fileName' | 'bytes' | 'sha256'> & { content: string }> {
   const bytes = new Uint8Array(await file.arrayBuffer());
   const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', bytes));
   const sha256 = Array.from(digest, (byte) => byte.toString(16).padStart(2, '0')).join('');
@@ -47,6 +49,8 @@ export function countries(): readonly (readonly [code: string, name: string])[] 
   const names = new Intl.DisplayNames('en', { type: 'region' });
   return LETTERS.flatMap((first) => LETTERS.map((second) => first + second))
     .map((code) => [code, names.of(code) ?? code] as const)
-    .filter(([code, name]) => name !== code && !NO_COUNTRIES.includes(code) && new Intl.Locale(`und-${code}`).region === code)
+    .filter(
+      ([code, name]) => name !== code && !NO_COUNTRIES.includes(code) && new Intl.Locale(`und-${code}`).region === code,
+    )
     .sort(([, left], [, right]) => left.localeCompare(right, 'en'));
 }

@@ -63,7 +63,9 @@ async function ownVerification(): Promise<Verification | undefined> {
 }
 
 function steps(current: string): TemplateResult {
-  return html`<ol class="registration-steps">${STEPS.map((step) => html`<li aria-current=${step === current ? 'step' : nothing}>${step}</li>`)}</ol>`;
+  return html`<ol class="registration-steps">
+    ${STEPS.map((step) => html`<li aria-current=${step === current ? 'step' : nothing}>${step}</li>`)}
+  </ol>`;
 }
 
 function userForm(): Form {
@@ -71,7 +73,12 @@ function userForm(): Form {
     title: 'Open an account',
     text: steps('User'),
     inputs: [
-      { name: 'user', label: 'User name', autocomplete: 'username', hint: '3 to 32 small letters, digits, dots, dashes or underscores' },
+      {
+        name: 'user',
+        label: 'User name',
+        autocomplete: 'username',
+        hint: '3 to 32 small letters, digits, dots, dashes or underscores',
+      },
       { name: 'password', label: 'Password', type: 'password', hint: '12 characters or more' },
       { name: 'repeated', label: 'Password again', type: 'password' },
     ],
@@ -90,9 +97,14 @@ function documentsForm(): Form {
     : 'The files are stored encrypted. Only operators and auditors can read them.';
   return {
     title: 'Prove your identity',
-    text: html`${steps('Documents')}<p>${note}</p>`,
+    text: html`${steps('Documents')}
+      <p>${note}</p>`,
     inputs: [
-      { name: 'type', label: 'Kind of document', options: ['passport', 'identity-card', 'driving-licence', 'residence-permit'] },
+      {
+        name: 'type',
+        label: 'Kind of document',
+        options: ['passport', 'identity-card', 'driving-licence', 'residence-permit'],
+      },
       { name: 'country', label: 'Country', options: [['', 'Choose…'], ...countries()] },
       { name: 'expires', label: 'Valid until (optional)', type: 'date', optional: true },
       { name: 'identity', label: 'Picture or PDF of the document', type: 'file', hint: 'Up to 2 MB' },
@@ -110,7 +122,11 @@ async function sendDocuments({ type, country, expires }: Values, data: FormData)
   for (const [name, description] of Object.entries(described)) {
     const file = data.get(name) as File;
     if (file.name !== '') {
-      check(file.size > 0 && file.size <= MOST_BYTES, name, `The file has ${file.size.toLocaleString('en')} bytes. Allowed is 1 byte to 2 MB.`);
+      check(
+        file.size > 0 && file.size <= MOST_BYTES,
+        name,
+        `The file has ${file.size.toLocaleString('en')} bytes. Allowed is 1 byte to 2 MB.`,
+      );
       uploads.push({ ...description, ...(await readDocument(file)) });
     }
   }
@@ -137,7 +153,14 @@ async function showStatus(first: Verification): Promise<'documents' | 'deposit' 
       ${facts({ Account: latest.account, Status: badge(verification), Reason: reason || undefined, Documents: documents.map(({ fileName }) => fileName).join(', ') })}
       <div class="actions">
         <button type="button" class="button" @click=${() => close()}>Close</button>
-        <button type="button" class="button ${verification === 'pending' ? '' : 'primary'}" ?hidden=${verification === 'suspended'} @click=${() => close(isReady ? 'deposit' : 'documents')}>${isReady ? 'Deposit money' : 'Send other documents'}</button>
+        <button
+          type="button"
+          class="button ${verification === 'pending' ? '' : 'primary'}"
+          ?hidden=${verification === 'suspended'}
+          @click=${() => close(isReady ? 'deposit' : 'documents')}
+        >
+          ${isReady ? 'Deposit money' : 'Send other documents'}
+        </button>
       </div>
     </div>`;
   });
@@ -157,7 +180,12 @@ async function depositForm(): Promise<Form> {
   return {
     title: 'Deposit money',
     inputs: [
-      { name: 'amount', label: 'Amount', value: configuration.value.demo ? '10000' : '', hint: 'A large amount waits for an operator.' },
+      {
+        name: 'amount',
+        label: 'Amount',
+        value: configuration.value.demo ? '10000' : '',
+        hint: 'A large amount waits for an operator.',
+      },
       { name: 'asset', label: 'Currency', options: currencies.map((currency) => [currency, currency]) },
     ],
     action: 'Request deposit',

@@ -31,13 +31,17 @@ export function mount(panel: Panel): void {
     const options = [...reports].map(([value, { title }]) => ({ value, label: title }));
     const chosen = new Value('trades');
     const filter = new Value<Filter>({ account: '', symbol: '', from: '', to: '', date: formatDate(Date.now()) });
-    const tabs = (): unknown => segments({ label: 'Report', options, value: chosen.value, change: (name) => chosen.set(name) });
+    const tabs = (): unknown =>
+      segments({ label: 'Report', options, value: chosen.value, change: (name) => chosen.set(name) });
     showChosen(view, chosen, tabs, (name, part) => tableOf(part, name, reports.get(name) as Report, filter));
   });
 }
 
 function tableOf(view: View, name: string, report: Report, filter: Value<Filter>): HTMLElement {
-  const query = (limit: number): Query => ({ ...queryOf(report.fields, filter.value), ...(report.hasLimit && { limit }) });
+  const query = (limit: number): Query => ({
+    ...queryOf(report.fields, filter.value),
+    ...(report.hasLimit && { limit }),
+  });
   const inputs = INPUTS.filter(([field]) => report.fields.includes(field)).map(([, key, label, type]) => {
     const changed = (text: string): void => {
       filter.set({ ...filter.value, [key]: text });
@@ -55,7 +59,14 @@ function tableOf(view: View, name: string, report: Report, filter: Value<Filter>
     })),
     key: (row) => row.place,
     empty: report.none,
-    tools: () => html`${inputs}<button type="button" class="button ghost" @click=${() => attempt(save(name, query(MOST_ROWS_OF_A_FILE)))}>${icon('download')}CSV</button>`,
+    tools: () =>
+      html`${inputs}<button
+          type="button"
+          class="button ghost"
+          @click=${() => attempt(save(name, query(MOST_ROWS_OF_A_FILE)))}
+        >
+          ${icon('download')}CSV
+        </button>`,
     page: async (before) => {
       const page = await get<Page<Row>>(`/v1/reports/${name}`, { ...query(PAGE), before });
       return { ...page, rows: page.rows.map((row, index) => ({ ...row, place: `${before} ${index}` })) };

@@ -7,6 +7,7 @@ import { formatAverage } from '../account/order-text.ts';
 import { messageOf } from '../account/problem-text.ts';
 import { profit } from '../account/profit.ts';
 import { marketPrice, trading } from '../account/trading.ts';
+import { registrationButton } from '../account/sign-in-dialog.ts';
 import { isZero } from '../format/decimal.ts';
 import { formatDecimal } from '../format/number.ts';
 import { closeOn, onNextFrame, poll } from '../kit/schedule.ts';
@@ -212,7 +213,8 @@ class Ticket {
     }
     return account.details?.killed
       ? 'An operator has blocked this account.'
-      : html`<p>You can trade when your account is verified. It is ${account.details?.verification}.</p>`;
+      : html`<p>You can trade when your account is verified. It is ${account.details?.verification}.</p>
+          ${registrationButton('Show verification')}`;
   }
 
   private quote(label: string, price: string | undefined): TemplateResult {

@@ -113,7 +113,9 @@ describe('an operator', () => {
   it('reads the trades of a stock, and saves them as a file', async () => {
     const { symbol } = await newStock();
     const { api } = await operator();
-    await expect.poll(async () => (await api.call('GET', `/v1/reports/trades?symbol=${symbol}`).catch(() => ({}))).rows?.length).toBe(2);
+    await expect
+      .poll(async () => (await api.call('GET', `/v1/reports/trades?symbol=${symbol}`).catch(() => ({}))).rows?.length)
+      .toBe(2);
     const { page, panel } = await openPanel('reports');
 
     await enter(panel.getByLabel('Symbol'), symbol.toLowerCase());

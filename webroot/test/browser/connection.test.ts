@@ -69,7 +69,7 @@ describe('the connection', () => {
 });
 
 async function openLive(options: PageOptions = {}): Promise<Opened> {
-  const opened = await open({ path: '?panel=watchlist', ...options });
+  const opened = await open({ path: '?panels=watchlist', ...options });
   await untilConnected(opened.page);
   await expect(opened.page.getByTestId('market-row').first()).toBeVisible();
   return opened;

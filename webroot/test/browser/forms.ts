@@ -12,7 +12,9 @@ export async function send(page: Page, entries: Entries = {}): Promise<void> {
   const form = page.locator('dialog[open] form');
   for (const [name, value] of Object.entries(entries)) {
     const control = form.locator(`[name=${name}]`);
-    await ((await control.evaluate(({ localName }) => localName)) === 'select' ? control.selectOption(value) : control.fill(value));
+    await ((await control.evaluate(({ localName }) => localName)) === 'select'
+      ? control.selectOption(value)
+      : control.fill(value));
   }
   await form.locator('button:not([type])').press('Enter');
 }

@@ -9,7 +9,10 @@ import { countries, fromBase64, readDocument } from '../../src/registration/docu
 describe('a form of limits', () => {
   it('sends only what was edited, and tells no limit from a limit of 0', () => {
     const before = { kept: 500, unset: null, removed: '10', closed: null };
-    assert.deepEqual(editedLimits(before, { kept: '500', unset: '', removed: '', closed: '0' }), { removed: null, closed: '0' });
+    assert.deepEqual(editedLimits(before, { kept: '500', unset: '', removed: '', closed: '0' }), {
+      removed: null,
+      closed: '0',
+    });
   });
 });
 
@@ -23,7 +26,10 @@ describe('the list of settings', () => {
   });
 
   it('begins with those that have a value, and has each once', () => {
-    const keys = withValues(documented, [{ key: 'web.port', value: '1' }, { key: 'own', value: '2' }]).map(({ key }) => key);
+    const keys = withValues(documented, [
+      { key: 'web.port', value: '1' },
+      { key: 'own', value: '2' },
+    ]).map(({ key }) => key);
     assert.deepEqual(keys.slice(0, 2), ['web.port', 'own']);
     assert.equal(new Set(keys).size, keys.length);
   });
@@ -36,7 +42,10 @@ describe('the schedule of the coming days', () => {
       { date: '2026-12-24', phases: [at('pre-open', '2026-12-23T23:00Z'), at('closed', '2026-12-24T18:00Z')] },
       { date: '2026-12-25', phases: [] },
     ];
-    assert.deepEqual(scheduleOf({ calendar: 'own', phase: 'continuous', days }).map(({ schedule }) => schedule), ['2026-12-23 23:00 Pre open · 18:00 Closed', 'Closed']);
+    assert.deepEqual(
+      scheduleOf({ calendar: 'own', phase: 'continuous', days }).map(({ schedule }) => schedule),
+      ['2026-12-23 23:00 Pre open · 18:00 Closed', 'Closed'],
+    );
   });
 });
 
@@ -48,6 +57,9 @@ describe('the documents of a registration', () => {
 
   it('come from countries that exist today', () => {
     const names = new Map(countries());
-    assert.deepEqual(['DE', 'DD', 'EU'].map((code) => names.get(code)), ['Germany', undefined, undefined]);
+    assert.deepEqual(
+      ['DE', 'DD', 'EU'].map((code) => names.get(code)),
+      ['Germany', undefined, undefined],
+    );
   });
 });

@@ -12,7 +12,10 @@ import type { Column } from '../../kit/table.ts';
 import type { Panel } from '../../workspace/panel.ts';
 import { APPROVAL_LIMIT, depositForm, FEE_WITHDRAWAL, formsOf } from './transfer-forms.ts';
 
-const STATUSES = ['requested', 'approved', 'paid', 'refused', ''].map((value) => ({ value, label: wordText(value || 'all') }));
+const STATUSES = ['requested', 'approved', 'paid', 'refused', ''].map((value) => ({
+  value,
+  label: wordText(value || 'all'),
+}));
 
 const COLUMNS: readonly Column<Transfer>[] = [
   { title: 'Time', text: ({ creationTime }) => timeText(creationTime) },
@@ -21,7 +24,11 @@ const COLUMNS: readonly Column<Transfer>[] = [
   { title: 'Amount', text: ({ amount }) => amount, cell: ({ amount }) => formatDecimal(amount), numeric: true },
   { title: 'Asset', text: ({ asset }) => asset },
   badgeColumn('Status', ({ status }) => status),
-  { title: 'Reference', text: ({ reference, reason }) => (reason ? `${reference} (${reason})` : reference), wrap: true },
+  {
+    title: 'Reference',
+    text: ({ reference, reason }) => (reason ? `${reference} (${reason})` : reference),
+    wrap: true,
+  },
   { title: '', cell: (transfer) => ifOperator(formsOf(transfer).map((form) => html`${formButton(form)} `)) },
 ];
 
@@ -43,10 +50,18 @@ export function mount(panel: Panel): void {
       tools: () => [
         segments({ label: 'Status', options: STATUSES, value: filter.status, change: (status) => narrow({ status }) }),
         filterInput('Account', (account) => narrow({ account })),
-        ifOperator([formButton(depositForm()), formButton(FEE_WITHDRAWAL), formButton(APPROVAL_LIMIT, 'Approval limit')]),
+        ifOperator([
+          formButton(depositForm()),
+          formButton(FEE_WITHDRAWAL),
+          formButton(APPROVAL_LIMIT, 'Approval limit'),
+        ]),
       ],
       page: async (before) => {
-        const { transfers, next } = await get<{ transfers: Transfer[]; next?: string }>('/v1/transfers', { ...filter, before, limit: 500 });
+        const { transfers, next } = await get<{ transfers: Transfer[]; next?: string }>('/v1/transfers', {
+          ...filter,
+          before,
+          limit: 500,
+        });
         return { rows: transfers, next };
       },
     });

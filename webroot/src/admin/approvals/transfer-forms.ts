@@ -31,7 +31,7 @@ export const APPROVAL_LIMIT: Form = {
   inputs: [ASSET],
   action: 'Show limit',
   next: openForm,
-submit: async ({ asset }): Promise<Form> => {
+  submit: async ({ asset }): Promise<Form> => {
     const path = `/v1/assets/${encodeURIComponent(asset)}/approvalLimit`;
     const { amount } = await get<{ amount: string }>(path);
     return {
@@ -40,8 +40,8 @@ submit: async ({ asset }): Promise<Form> => {
       action: 'Save',
       done: 'The limit is changed.',
       submit: (values) => change('PUT', path, values),
-};
-},
+    };
+  },
 };
 
 /** What an operator can do with a transfer in its present state. */
@@ -60,15 +60,21 @@ export function formsOf({ id, type, status, amount, asset, account }: Transfer):
     case 'requested':
       return [step('Approve', 'approved'), refusal];
     case 'approved':
-      return [step('Mark as paid', 'paid'), refusal].map((form) => ({ ...form, text: `${text} Decide this only if no payment service is connected.`, danger: true }));
+      return [step('Mark as paid', 'paid'), refusal].map((form) => ({
+        ...form,
+        text: `${text} Decide this only if no payment service is connected.`,
+        danger: true,
+      }));
     case 'paid':
-      return [{
-        title: `Correct transfer ${id}`,
-        text: `${text} The correction is a further transfer, which changes the balance at once.`,
-        inputs: [{ name: 'type', label: 'Type', options: ['withdrawal', 'deposit'] }, AMOUNT, REFERENCE],
-        action: 'Correct',
-        submit: (values) => change('POST', `${path}/correction`, values),
-      }];
+      return [
+        {
+          title: `Correct transfer ${id}`,
+          text: `${text} The correction is a further transfer, which changes the balance at once.`,
+          inputs: [{ name: 'type', label: 'Type', options: ['withdrawal', 'deposit'] }, AMOUNT, REFERENCE],
+          action: 'Correct',
+          submit: (values) => change('POST', `${path}/correction`, values),
+        },
+      ];
     case 'refused':
       return [];
   }

@@ -48,10 +48,12 @@ const COLUMNS: readonly Column<Entry>[] = [
 export function mount(panel: Panel): void {
   showTo(panel, STAFF, (view) => {
     let filter: Values = { show: 'changes' };
-    const narrow = (name: string) => (text: string): void => {
-      filter = { ...filter, [name]: text };
-      list.rows.restart();
-    };
+    const narrow =
+      (name: string) =>
+      (text: string): void => {
+        filter = { ...filter, [name]: text };
+        list.rows.restart();
+      };
     const list = new DetailedList<Entry>(view, {
       label: 'Audit log',
       columns: COLUMNS,
@@ -64,7 +66,9 @@ export function mount(panel: Panel): void {
         filterInput('Call', narrow('call')),
         filterInput('From', narrow('from'), 'date'),
         filterInput('To', narrow('to'), 'date'),
-        html`<button type="button" class="button" @click=${() => attempt(checkChain(view.until))}>Check integrity</button>`,
+        html`<button type="button" class="button" @click=${() => attempt(checkChain(view.until))}>
+          Check integrity
+        </button>`,
       ],
       page: async (after) => {
         const { from, to, ...others } = filter;
@@ -79,9 +83,31 @@ export function mount(panel: Panel): void {
   });
 }
 
-function details({ time, user, role, credential, address, status, code, parameters, oldValue, newValue }: Entry): unknown {
+function details({
+  time,
+  user,
+  role,
+  credential,
+  address,
+  status,
+  code,
+  parameters,
+  oldValue,
+  newValue,
+}: Entry): unknown {
   return [
-    section('Call', facts({ Time: timeText(time), User: user, Role: role, Credential: credential, Address: address, Status: status, Error: code })),
+    section(
+      'Call',
+      facts({
+        Time: timeText(time),
+        User: user,
+        Role: role,
+        Credential: credential,
+        Address: address,
+        Status: status,
+        Error: code,
+      }),
+    ),
     section('Parameters', fieldsText(parameters) || 'None'),
     oldValue && section('Before', fieldsText(oldValue)),
     newValue && section('After', fieldsText(newValue)),
@@ -99,6 +125,8 @@ async function checkChain(until: AbortSignal): Promise<void> {
   const { intact, last, hash, broken, fault } = check;
   await openDialog(intact ? 'The audit log is intact' : 'The audit log was changed', () => [
     facts({ 'Broken entry': broken, Fault: fault, 'Last good entry': last, Hash: hash }),
-    html`<p class="quiet">Note the entry and its hash elsewhere. Only your note shows if the newest entries are removed.</p>`,
+    html`<p class="quiet">
+      Note the entry and its hash elsewhere. Only your note shows if the newest entries are removed.
+    </p>`,
   ]);
 }

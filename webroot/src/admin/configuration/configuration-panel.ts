@@ -27,8 +27,11 @@ type Seen<Row> = Row & { readonly seen: number };
 /** The configuration that all processes share, and who changed what. */
 export function mount(panel: Panel): void {
   const tab = panel.setting('tab', 'Settings');
-  const tabs = (): unknown => segments({ label: 'View', options: ['Settings', 'History'], value: tab.value, change: (next) => tab.set(next) });
-  showTo(panel, STAFF, (view) => showChosen(view, tab, tabs, (name, part) => (name === 'History' ? history(part) : settings(part))));
+  const tabs = (): unknown =>
+    segments({ label: 'View', options: ['Settings', 'History'], value: tab.value, change: (next) => tab.set(next) });
+  showTo(panel, STAFF, (view) =>
+    showChosen(view, tab, tabs, (name, part) => (name === 'History' ? history(part) : settings(part))),
+  );
 }
 
 function settings(view: View): HTMLElement {
@@ -36,7 +39,12 @@ function settings(view: View): HTMLElement {
     label: 'Settings',
     columns: [
       { title: 'Setting', text: ({ key }) => key },
-      { title: 'Shared value', text: ({ value = '' }) => value, cell: ({ value }) => html`<b>${value}</b>`, wrap: true },
+      {
+        title: 'Shared value',
+        text: ({ value = '' }) => value,
+        cell: ({ value }) => html`<b>${value}</b>`,
+        wrap: true,
+      },
       { title: 'Default', text: ({ standard }) => standard, wrap: true },
       { title: 'Meaning', text: ({ meaning }) => meaning, wrap: true },
       { title: '', cell: (setting) => ifOperator(formButton(editForm(setting), 'Edit')) },
@@ -81,7 +89,15 @@ function editForm({ key, value, allowed, meaning, seen }: Seen<Setting>): Form {
   return {
     title: key,
     text: meaning,
-    inputs: [{ name: 'values', label: 'Value', value, optional: true, hint: `Allowed: ${allowed || 'text'}. Empty is the default.` }],
+    inputs: [
+      {
+        name: 'values',
+        label: 'Value',
+        value,
+        optional: true,
+        hint: `Allowed: ${allowed || 'text'}. Empty is the default.`,
+      },
+    ],
     action: 'Save',
     submit: ({ values }) => save(seen, [filled({ key, value: values })]),
   };
@@ -92,12 +108,19 @@ function revertForm(revision: Seen<Revision>): Form {
     title: `Revert version ${revision.version}`,
     text: `A new version restores the values from before this change: ${describe(revision)}`,
     action: 'Revert',
-    submit: () => save(revision.seen, revision.values.map(({ key, before }) => ({ key, value: before }))),
+    submit: () =>
+      save(
+        revision.seen,
+        revision.values.map(({ key, before }) => ({ key, value: before })),
+      ),
   };
 }
 
 /** Fails if somebody else has made a change since this version. */
 async function save(version: number, values: readonly object[]): Promise<void> {
   const saved = await change<{ version: number; notes: string[] }>('POST', PATH, { version, values });
-  toast([`Saved as version ${saved.version}`, ...saved.notes].join('. '), saved.notes.length > 0 ? 'warning' : 'success');
+  toast(
+    [`Saved as version ${saved.version}`, ...saved.notes].join('. '),
+    saved.notes.length > 0 ? 'warning' : 'success',
+  );
 }

@@ -12,13 +12,21 @@ export function documentedSettings(markdown: string): readonly Setting[] {
   return markdown
     .split('\n')
     .filter((line) => line.startsWith('| `'))
-    .map((line) => line.replaceAll('`', '').split('|').map((cell) => cell.trim()))
+    .map((line) =>
+      line
+        .replaceAll('`', '')
+        .split('|')
+        .map((cell) => cell.trim()),
+    )
     .map(([, key, standard, allowed, meaning]) => ({ key, standard, allowed, meaning }))
     .filter(({ allowed }) => allowed !== 'a secret');
 }
 
 /** Returns each setting once. Those with a value come first, even if they are not documented. */
-export function withValues(documented: readonly Setting[], values: readonly Pick<Setting, 'key' | 'value'>[]): readonly Setting[] {
+export function withValues(
+  documented: readonly Setting[],
+  values: readonly Pick<Setting, 'key' | 'value'>[],
+): readonly Setting[] {
   const unset = new Map(documented.map((setting) => [setting.key, setting]));
   const set = values.map((given) => ({ standard: '', allowed: '', meaning: '', ...unset.get(given.key), ...given }));
   values.forEach(({ key }) => unset.delete(key));

@@ -14,7 +14,11 @@ const OVERRIDES: readonly Form[] = [
   override('open', 'Open now', 'Matching starts now.'),
   { ...override('close', 'Close now', 'The market closes for the rest of the day.'), danger: true },
   override('extend', 'Extend', 'The market closes later today.', { name: 'minutes', label: 'Minutes', value: '30' }),
-  override('holiday', 'Add holiday', 'The market stays closed on one of the coming 30 days.', { name: 'date', label: 'Date', type: 'date' }),
+  override('holiday', 'Add holiday', 'The market stays closed on one of the coming 30 days.', {
+    name: 'date',
+    label: 'Date',
+    type: 'date',
+  }),
 ];
 
 /** The phase of the whole market, the coming days, and their exceptions. */
@@ -33,7 +37,10 @@ export function mount(panel: Panel): void {
       every: OFTEN,
       tools: () => tools,
       page: async () => {
-        const [calendar, { halted }] = await Promise.all([get<Calendar>('/v1/calendar'), get<{ halted: boolean }>('/v1/market')]);
+        const [calendar, { halted }] = await Promise.all([
+          get<Calendar>('/v1/calendar'),
+          get<{ halted: boolean }>('/v1/market'),
+        ]);
         tools = html`<span data-testid="market-phase">${badge(halted ? 'halted' : calendar.phase)}</span>
           <span class="quiet">Calendar: ${calendar.calendar}</span>
           ${ifOperator([haltForm(halted), ...OVERRIDES].map((form) => formButton(form)))}`;

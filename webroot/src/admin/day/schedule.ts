@@ -21,7 +21,9 @@ export interface ScheduledDay extends Day {
 export function scheduleOf(calendar: Calendar): readonly ScheduledDay[] {
   let lasting = calendar.phase;
   return calendar.days.map((day) => {
-    const changes = day.phases.map(({ phase, time }) => `${timeText(time).replace(`${day.date} `, '').replace(/:00$/, '')} ${wordText(phase)}`);
+    const changes = day.phases.map(
+      ({ phase, time }) => `${timeText(time).replace(`${day.date} `, '').replace(/:00$/, '')} ${wordText(phase)}`,
+    );
     lasting = day.phases.at(-1)?.phase ?? lasting;
     return { ...day, schedule: changes.join(' · ') || wordText(lasting) };
   });

@@ -2,7 +2,15 @@ import { ifOperator, showTo, STAFF } from '../../console/access.ts';
 import { change, get } from '../../console/calls.ts';
 import { formButton, type Form } from '../../console/form.ts';
 import { OFTEN } from '../../console/loading.ts';
-import { badge, badgeColumn, DetailedList, facts, ruleSection, section, type ListOptions } from '../../console/parts.ts';
+import {
+  badge,
+  badgeColumn,
+  DetailedList,
+  facts,
+  ruleSection,
+  section,
+  type ListOptions,
+} from '../../console/parts.ts';
 import { filled, type Limits } from '../../console/values.ts';
 import type { Panel } from '../../workspace/panel.ts';
 
@@ -18,26 +26,46 @@ interface Listing {
   readonly delisted?: boolean;
 }
 
-const PHASES = ['pre-open', 'opening-auction', 'continuous', 'halted', 'volatility-auction', 'closing-auction', 'closed'];
+const PHASES = [
+  'pre-open',
+  'opening-auction',
+  'continuous',
+  'halted',
+  'volatility-auction',
+  'closing-auction',
+  'closed',
+];
 
 /** The rules by their names in the API. */
 const RULES = {
   limits: {
     title: 'Risk limits',
-    labels: { maxOrderQuantity: 'Quantity of an order', maxOrderValue: 'Value of an order', maxPosition: 'Position', maxDayVolume: 'Volume per day' },
+    labels: {
+      maxOrderQuantity: 'Quantity of an order',
+      maxOrderValue: 'Value of an order',
+      maxPosition: 'Position',
+      maxDayVolume: 'Volume per day',
+    },
   },
   priceBand: {
     title: 'Price limits',
     text: 'The collar limits the prices of orders. A trade outside the band starts an auction. An empty field is no limit.',
     labels: { collarBps: 'Collar in bps', bandBps: 'Band in bps', referencePrice: 'Reference price' },
   },
-  fees: { title: 'Fees', text: 'The fees apply to new orders.', labels: { makerFeeBps: 'Maker in bps', takerFeeBps: 'Taker in bps' } },
+  fees: {
+    title: 'Fees',
+    text: 'The fees apply to new orders.',
+    labels: { makerFeeBps: 'Maker in bps', takerFeeBps: 'Taker in bps' },
+  },
 };
 
 const NEW_ASSET: Form = {
   title: 'New asset',
   text: 'An asset is a currency or a security that accounts can hold.',
-  inputs: [{ name: 'symbol', label: 'Symbol' }, { name: 'decimals', label: 'Decimals', value: '0', hint: '0 for whole shares, 2 for cents' }],
+  inputs: [
+    { name: 'symbol', label: 'Symbol' },
+    { name: 'decimals', label: 'Decimals', value: '0', hint: '0 for whole shares, 2 for cents' },
+  ],
   action: 'Add asset',
   done: 'The asset is added.',
   submit: ({ symbol, decimals }) => change('POST', '/v1/assets', { symbol, decimals: Number(decimals) }),
@@ -52,7 +80,12 @@ const NEW_INSTRUMENT: Form = {
     { name: 'quote', label: 'Currency', value: 'USD' },
     { name: 'tickSize', label: 'Tick', value: '0.01' },
     { name: 'lotSize', label: 'Lot', value: '1' },
-    { name: 'referencePrice', label: 'Reference price', optional: true, hint: 'Empty is the price of the first trade.' },
+    {
+      name: 'referencePrice',
+      label: 'Reference price',
+      optional: true,
+      hint: 'Empty is the price of the first trade.',
+    },
   ],
   action: 'List instrument',
   done: 'The instrument is listed. Change its phase to start trading.',
@@ -99,8 +132,14 @@ async function details(selected: Listing): Promise<unknown> {
   const path = `/v1/instruments/${encodeURIComponent(symbol)}`;
   const rules = await get<Partial<Record<string, Limits>>>(`${path}/rules`);
   return [
-    section('Trading', facts({ Phase: badge(phase), Assets: `${base} for ${quote}` }), ...tradingForms(listing, path).map((form) => formButton(form))),
-    Object.entries(RULES).map(([name, rule]) => ruleSection(symbol, rules[name] ?? {}, { ...rule, path: `${path}/${name}` })),
+    section(
+      'Trading',
+      facts({ Phase: badge(phase), Assets: `${base} for ${quote}` }),
+      ...tradingForms(listing, path).map((form) => formButton(form)),
+    ),
+    Object.entries(RULES).map(([name, rule]) =>
+      ruleSection(symbol, rules[name] ?? {}, { ...rule, path: `${path}/${name}` }),
+    ),
   ];
 }
 

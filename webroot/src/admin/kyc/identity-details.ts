@@ -12,33 +12,76 @@ export async function identityDetails(account: number): Promise<unknown> {
   const path = `/v1/verification/${account}`;
   const { verification, since, reason, documents, user } = await get<Verification>(path);
   const decide = (action: string, decision: string, form: Partial<Form>): unknown =>
-    formButton({ title: `${action} ${user}`, action, submit: (values) => change('PUT', path, { decision, ...values }), ...form });
-  const refusal = (hint: string): Partial<Form> => ({ inputs: [{ name: 'reason', label: 'Reason', hint }], danger: true });
-  const decisions = verification === 'verified'
-    ? [decide('Suspend', 'suspended', refusal('For the audit log. Open orders stay.'))]
-    : [
-        decide('Verify', 'verified', { text: 'The account can then trade and withdraw.' }),
-        decide('Reject', 'rejected', refusal('The user sees it, and can send other documents.')),
-      ];
-  const files = documents.map((paper) => html`<div class="console-buttons">
-    <span class="gap">${wordText(paper.type)}, ${paper.country}${paper.expires && `, until ${paper.expires}`}<br /><span class="quiet">${paper.fileName}</span></span>
-    <button type="button" class="button" aria-label="View ${paper.fileName}" @click=${() => attempt(view(path, paper))}>View</button>
-  </div>`);
-  return section('Identity', [facts({ Status: badge(verification), Since: timeText(since), Reason: reason }), files], ...decisions);
+    formButton({
+      title: `${action} ${user}`,
+      action,
+      submit: (values) => change('PUT', path, { decision, ...values }),
+      ...form,
+    });
+  const refusal = (hint: string): Partial<Form> => ({
+    inputs: [{ name: 'reason', label: 'Reason', hint }],
+    danger: true,
+  });
+  const decisions =
+    verification === 'verified'
+      ? [decide('Suspend', 'suspended', refusal('For the audit log. Open orders stay.'))]
+      : [
+          decide('Verify', 'verified', { text: 'The account can then trade and withdraw.' }),
+          decide('Reject', 'rejected', refusal('The user sees it, and can send other documents.')),
+        ];
+  const files = documents.map(
+    (paper) =>
+      html`<div class="console-buttons">
+        <span class="gap"
+          >${wordText(paper.type)}, ${paper.country}${paper.expires && `, until ${paper.expires}`}<br /><span
+            class="quiet"
+            >${paper.fileName}</span
+          ></span
+        >
+        <button
+          type="button"
+          class="button"
+          aria-label="View ${paper.fileName}"
+          @click=${() => attempt(view(path, paper))}
+        >
+          View
+        </button>
+      </div>`,
+  );
+  return section(
+    'Identity',
+    [facts({ Status: badge(verification), Since: timeText(since), Reason: reason }), files],
+    ...decisions,
+  );
 }
 
 async function view(path: string, { fileName, sha256 }: KycDocument): Promise<void> {
   const { content } = await get<{ content: string }>(`${path}/documents/${sha256}`);
   const file = new Blob([fromBase64(content)], { type: 'application/octet-stream' });
-  const shown = await pictureOf(file, fileName).catch(() => 'This file is no picture. A stranger has sent it, so open it with care.');
-  await openDialog(fileName, () => html`${shown}<div class="actions"><button type="button" class="button" @click=${() => saveFile(file, fileName)}>Save file</button></div>`);
+  const shown = await pictureOf(file, fileName).catch(
+    () => 'This file is no picture. A stranger has sent it, so open it with care.',
+  );
+  await openDialog(
+    fileName,
+    () =>
+      html`${shown}
+        <div class="actions">
+          <button type="button" class="button" @click=${() => saveFile(file, fileName)}>Save file</button>
+        </div>`,
+  );
 }
 
 /** Only the pixels of the file reach the page, so it cannot run a script. */
 async function pictureOf(file: Blob, ariaLabel: string): Promise<HTMLElement> {
   const bitmap = await createImageBitmap(file);
   const { width, height } = bitmap;
-  const canvas = Object.assign(document.createElement('canvas'), { className: 'console-picture', role: 'img', ariaLabel, width, height });
+  const canvas = Object.assign(document.createElement('canvas'), {
+    className: 'console-picture',
+    role: 'img',
+    ariaLabel,
+    width,
+    height,
+  });
   canvas.getContext('2d')?.drawImage(bitmap, 0, 0);
   bitmap.close();
   return canvas;

@@ -38,12 +38,23 @@ export async function accountDetails(account: number): Promise<unknown> {
     danger: true,
     submit: () => change('DELETE', path),
   };
-  const state = facts({ Number: account, Status: badge(closed ? 'closed' : 'open'), 'Kill switch': badge(killed ? 'engaged' : 'off') });
-  const amounts = balances.map(({ asset, available, held }) => [asset, `${formatDecimal(available)} + ${formatDecimal(held)} held`]);
+  const state = facts({
+    Number: account,
+    Status: badge(closed ? 'closed' : 'open'),
+    'Kill switch': badge(killed ? 'engaged' : 'off'),
+  });
+  const amounts = balances.map(({ asset, available, held }) => [
+    asset,
+    `${formatDecimal(available)} + ${formatDecimal(held)} held`,
+  ]);
   return [
     section('Account', state, formButton(killSwitch), formButton(close)),
     identity,
     ruleSection(`account ${account}`, limits, { title: 'Risk limits', path: `${path}/limits`, labels: LIMITS }),
-    section('Balances', amounts.length > 0 ? facts(Object.fromEntries(amounts)) : 'None', formButton(depositForm(account))),
+    section(
+      'Balances',
+      amounts.length > 0 ? facts(Object.fromEntries(amounts)) : 'None',
+      formButton(depositForm(account)),
+    ),
   ];
 }

@@ -57,7 +57,11 @@ export function mount(panel: Panel): void {
       empty: 'No user has this name, role or account.',
       tools: () => [filterInput('Find user', find), ifOperator(formButton(NEW_USER))],
       page: async (offset) => {
-        const { users, total } = await get<{ users: User[]; total: number }>('/v1/users', { search, offset, limit: PAGE });
+        const { users, total } = await get<{ users: User[]; total: number }>('/v1/users', {
+          search,
+          offset,
+          limit: PAGE,
+        });
         const next = Number(offset) + PAGE;
         return { rows: users, next: next < total ? next : undefined };
       },
@@ -75,9 +79,13 @@ function statusOf({ enabled }: User): string {
 async function details({ user: name }: User): Promise<unknown> {
   const path = `/v1/users/${encodeURIComponent(name)}`;
   const user = await get<User & { sessions: number; keyList: Key[] }>(path);
-  const keys = user.keyList.map((key) => html`<div class="console-buttons">
-    <span class="gap">${key.label || key.key} <span class="quiet">${key.scopes.join(', ')}</span></span>${ifOperator(revokeButton(`${path}/keys`, key))}
-  </div>`);
+  const keys = user.keyList.map(
+    (key) =>
+      html`<div class="console-buttons">
+        <span class="gap">${key.label || key.key} <span class="quiet">${key.scopes.join(', ')}</span></span
+        >${ifOperator(revokeButton(`${path}/keys`, key))}
+      </div>`,
+  );
   const access = facts({ Role: wordText(user.role), Status: badge(statusOf(user)), Sessions: user.sessions });
   return [
     section('Access', access, ...accessForms(user, path).map((form) => formButton(form))),
@@ -117,7 +125,7 @@ function accessForms({ user, role, enabled, account }: User, path: string): read
       action: 'Reset password',
       danger: true,
       submit: () => change('PUT', `${path}/password`, {}),
-next: ({ password }: { password: string }) => showSecrets(`Password of ${user}`, { Password: password }),
+      next: ({ password }: { password: string }) => showSecrets(`Password of ${user}`, { Password: password }),
     },
     ...(account === undefined ? [newRole] : []),
   ];
