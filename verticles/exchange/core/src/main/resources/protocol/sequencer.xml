@@ -40,7 +40,7 @@
         <field name="outputs" id="5" type="int32" description="Number of outputs of the command"/>
         <field name="length" id="6" type="int32" description="Length of the outputs after the block in bytes. If they exceed 4,096 bytes, only the first ones that fit and the last two are included"/>
         <field name="repeated" id="7" type="Repeat" description="Whether the command was answered before"/>
-        <field name="reserved" id="8" type="int32" description="Zero"/>
+        <field name="sentMicros" id="8" type="int32" description="Low 32 bits of the time in microseconds at which the leader sent the answer, or 0. It only serves to measure latency and is never stored"/>
     </sbe:message>
     <sbe:message name="Refused" id="12" description="Sequencer to client: a batch was rejected and changed nothing. The session is closed after this message">
         <field name="clientId" id="1" type="int64" description="Client that sent the batch, or 0 if it could not be read"/>

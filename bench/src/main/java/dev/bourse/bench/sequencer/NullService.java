@@ -44,7 +44,7 @@ final class NullService implements ClusteredService {
                     .outputs(0)
                     .length(0)
                     .repeated(Repeat.FIRST)
-                    .reserved(0);
+                    .sentMicros(0);
             written += MessageHeaderEncoder.ENCODED_LENGTH + AnswerEncoder.BLOCK_LENGTH;
             at += Messages.lengthAt(buffer, at, end);
         }

@@ -2,8 +2,11 @@ package dev.bourse.shared.cluster;
 
 import com.hazelcast.cluster.Member;
 import dev.bourse.shared.log.LogHead;
+import dev.bourse.shared.survey.ProcessReport;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,6 +111,44 @@ final class ClusterDocument {
             });
         }
         return last;
+    }
+
+    /** Whether a member runs a group that owns partitions. */
+    static boolean ownsPartitions(Member member) {
+        return Arrays.stream(attribute(member, HazelcastConfiguration.GROUPS).split(","))
+                .anyMatch(GROUPS::contains);
+    }
+
+    /** The owners and failovers in a whole document, for the console. */
+    static ProcessReport.Analysis analysis(JsonObject view) {
+        List<ProcessReport.Owner> owners = new ArrayList<>();
+        List<ProcessReport.LastFailover> failovers = new ArrayList<>();
+        for (String group : GROUPS) {
+            view.getJsonArray("partitions").forEach(partition -> owners.add(owner(group, (JsonObject) partition)));
+            JsonObject last = view.getJsonObject("failovers").getJsonObject(group);
+            if (last != null) {
+                failovers.add(new ProcessReport.LastFailover(
+                        group,
+                        last.getString("from"),
+                        last.getString("by"),
+                        last.getInteger("partitions"),
+                        last.getLong("at") * 1_000,
+                        last.getLong("millis")));
+            }
+        }
+        return new ProcessReport.Analysis(view.getBoolean("safe"), owners, failovers);
+    }
+
+    private static ProcessReport.Owner owner(String group, JsonObject partition) {
+        JsonObject lease = partition.getJsonObject(group, new JsonObject());
+        long logged = partition.getJsonObject("log", new JsonObject()).getLong("last", 0L);
+        return new ProcessReport.Owner(
+                group,
+                partition.getInteger("partition"),
+                lease.getString("owner", ""),
+                lease.getLong("epoch", 0L),
+                group.equals("data") ? logged : lease.getLong("applied", 0L),
+                lease.getLong("lag", 0L));
     }
 
     private static String attribute(Member member, String name) {

@@ -4,6 +4,7 @@ import com.hazelcast.cluster.Member;
 import dev.bourse.shared.bus.ReceiverProgress;
 import dev.bourse.shared.bus.Stage;
 import dev.bourse.shared.log.LogHead;
+import dev.bourse.shared.survey.ProcessReport;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
@@ -74,6 +75,21 @@ public final class ClusterRegistry {
                 .executeBlocking(() -> node.hazelcast().getPartitionService().isClusterSafe(), false)
                 .timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .otherwise(false);
+    }
+
+    /**
+     * The owners and failovers, if this process is the oldest member that can own partitions. So one member collects
+     * them.
+     */
+    public Future<Optional<ProcessReport.Analysis>> analysis() {
+        boolean oldest = node.hazelcast().getCluster().getMembers().stream()
+                .filter(ClusterDocument::ownsPartitions)
+                .findFirst()
+                .filter(Member::localMember)
+                .isPresent();
+        return oldest
+                ? view().map(view -> Optional.of(ClusterDocument.analysis(view)))
+                : Future.succeededFuture(Optional.empty());
     }
 
     private void answer(Message<JsonObject> question) {

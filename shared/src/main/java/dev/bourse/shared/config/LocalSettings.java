@@ -21,6 +21,7 @@ public final class LocalSettings {
             "cluster.port",
             "exchange.archive",
             "exchange.node",
+            "node.killable",
             "node.name",
             "node.supervised");
     private static final Pattern SECTIONS = Pattern.compile("(?:redis|database)\\..*");

@@ -4,19 +4,23 @@ import dev.bourse.shared.cluster.ClusterOptions;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.config.store.ConfigurationOptions;
 import dev.bourse.shared.management.ManagementOptions;
+import dev.bourse.shared.telemetry.LatencyThresholds;
 import dev.bourse.shared.telemetry.LoggingOptions;
 
 /**
  * The options of every process.
  *
  * @param supervised whether the process ends when its standard input ends
+ * @param killable whether operators may kill the process from the console
  */
 record ProcessOptions(
         ClusterOptions cluster,
         ManagementOptions management,
         LoggingOptions logging,
         ConfigurationOptions configuration,
-        boolean supervised) {
+        LatencyThresholds thresholds,
+        boolean supervised,
+        boolean killable) {
 
     /**
      * @param groups the groups of the process. A process with several groups joins no cluster unless the settings say
@@ -29,6 +33,8 @@ record ProcessOptions(
                 ManagementOptions.from(settings, standalone ? "standalone" : groups[0].name()),
                 LoggingOptions.from(settings, !standalone),
                 ConfigurationOptions.from(settings),
-                settings.flag("node.supervised", false));
+                LatencyThresholds.from(settings),
+                settings.flag("node.supervised", false),
+                settings.flag("node.killable", false));
     }
 }

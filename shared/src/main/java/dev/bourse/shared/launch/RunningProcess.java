@@ -6,7 +6,11 @@ import dev.bourse.shared.cluster.ProcessIdentity;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.config.store.ProcessConfiguration;
 import dev.bourse.shared.management.ManagementServer;
+import dev.bourse.shared.management.SurveyResponder;
+import dev.bourse.shared.survey.ProcessReport;
 import dev.bourse.shared.telemetry.Health;
+import dev.bourse.shared.telemetry.LatencyMonitor;
+import dev.bourse.shared.telemetry.LatencyThresholds;
 import dev.bourse.shared.telemetry.PrometheusTelemetry;
 import io.vertx.core.Future;
 import io.vertx.core.VertxBuilder;
@@ -29,6 +33,10 @@ import org.slf4j.LoggerFactory;
  */
 final class RunningProcess {
     private static final Logger LOG = LoggerFactory.getLogger(RunningProcess.class);
+    private static final long TICK_MILLIS = 1_000;
+
+    /** The exit code that shells report after SIGKILL. */
+    private static final int KILLED = 137;
 
     private final ProcessOptions options;
     private final Settings settings;
@@ -37,6 +45,7 @@ final class RunningProcess {
     private final List<Group> deployed = new ArrayList<>();
     private @Nullable Membership membership;
     private @Nullable HttpServer management;
+    private volatile Optional<SurveyResponder> responder = Optional.empty();
     private volatile boolean up;
 
     RunningProcess(ProcessOptions options, Settings settings, Group... groups) {
@@ -55,6 +64,8 @@ final class RunningProcess {
                 .compose(joined -> {
                     membership = joined;
                     watchMembership(joined.node());
+                    watchLatency(joined.node());
+                    answerSurveys(joined, identity);
                     return listen(joined);
                 })
                 .compose(listening -> agree())
@@ -93,6 +104,7 @@ final class RunningProcess {
 
     private Future<Void> stop(Function<Membership, Future<Void>> leave) {
         up = false;
+        responder.ifPresent(SurveyResponder::close);
         return Future.join(deployed.reversed().stream()
                         .map(group -> Future.future(
                                 promise -> group.stop().<Void>mapEmpty().onComplete(promise)))
@@ -123,6 +135,44 @@ final class RunningProcess {
                         () -> node.hazelcast().getLifecycleService().isRunning()
                                 ? up("member of " + node.hazelcast().getConfig().getClusterName())
                                 : down("the cluster member has ended"));
+    }
+
+    private void watchLatency(Node node) {
+        LatencyMonitor latency = telemetry.latency();
+        latency.change(options.thresholds());
+        settings.follow(LatencyThresholds::from, latency::change);
+        latency.tick(node.clock());
+        node.vertx()
+                .setPeriodic(
+                        TICK_MILLIS,
+                        due -> node.vertx()
+                                .executeBlocking(
+                                        () -> {
+                                            latency.tick(node.clock());
+                                            return true;
+                                        },
+                                        false));
+    }
+
+    private void answerSurveys(Membership joined, ProcessIdentity identity) {
+        Node node = joined.node();
+        ProcessReport.Self self = new ProcessReport.Self(
+                identity.name(),
+                identity.node(),
+                identity.groups(),
+                identity.version(),
+                ProcessHandle.current().pid(),
+                node.clock().nanos() / 1_000,
+                options.killable());
+        // Like SIGKILL, a halt runs no shutdown hook. It also works for the first process of a container.
+        SurveyResponder started = new SurveyResponder(
+                node.vertx(),
+                self,
+                telemetry,
+                joined.registry()::analysis,
+                () -> Runtime.getRuntime().halt(KILLED));
+        started.start(options.configuration().redis());
+        responder = Optional.of(started);
     }
 
     private Future<HttpServer> listen(Membership joined) {

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Exports all hops as the Prometheus summary {@code bourse_hop_seconds}. Counts and sums are totals. Quantiles are of
- * the last minute, or of the time since the last scrape if that is longer.
+ * the last minute.
  */
 final class HopSummaries implements MultiCollector {
     private static final double[] QUANTILES = {0.5, 0.9, 0.99, 0.999, 1.0};
@@ -27,7 +27,12 @@ final class HopSummaries implements MultiCollector {
         this.nanoTime = nanoTime;
     }
 
-    Hop hop(String name) {
+    /** Ends the current slice of each hop. */
+    void slice() {
+        hops.values().forEach(RecentHistogram::slice);
+    }
+
+    RecentHistogram hop(String name) {
         return hops.computeIfAbsent(name, first -> new RecentHistogram(nanoTime));
     }
 
@@ -36,16 +41,15 @@ final class HopSummaries implements MultiCollector {
         SummarySnapshot.Builder summary = SummarySnapshot.builder()
                 .name("bourse_hop_seconds")
                 .help("Latency of each hop, with quantiles of the last minute");
-        hops.forEach((name, histogram) -> summary.dataPoint(point(name, histogram.read())));
+        hops.forEach((name, histogram) -> summary.dataPoint(point(name, histogram.read(RecentHistogram.MINUTE_NANOS))));
         return new MetricSnapshots(List.of(summary.build()));
     }
 
     private static SummarySnapshot.SummaryDataPointSnapshot point(String name, RecentHistogram.Reading reading) {
         List<Quantile> quantiles = new ArrayList<>();
-        if (reading.recent().getTotalCount() > 0) {
+        if (reading.recent().count() > 0) {
             for (double quantile : QUANTILES) {
-                quantiles.add(new Quantile(
-                        quantile, reading.recent().getValueAtPercentile(quantile * 100) / NANOS_PER_SECOND));
+                quantiles.add(new Quantile(quantile, reading.recent().quantile(quantile) / NANOS_PER_SECOND));
             }
         }
         return SummarySnapshot.SummaryDataPointSnapshot.builder()

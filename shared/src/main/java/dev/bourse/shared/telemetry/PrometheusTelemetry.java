@@ -2,9 +2,11 @@ package dev.bourse.shared.telemetry;
 
 import dev.bourse.shared.bus.FlowCounters;
 import dev.bourse.shared.bus.Stage;
+import dev.bourse.shared.survey.MeterValue;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -15,8 +17,12 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleSupplier;
@@ -27,6 +33,7 @@ public final class PrometheusTelemetry implements Telemetry, AutoCloseable {
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final HopSummaries hops = new HopSummaries(System::nanoTime);
+    private final LatencyMonitor latency = new LatencyMonitor(this, hops, System::nanoTime);
     private final Map<String, Counter> counters = new ConcurrentHashMap<>();
     private final Health health = new Health();
     private final JvmGcMetrics garbage = new JvmGcMetrics();
@@ -53,6 +60,28 @@ public final class PrometheusTelemetry implements Telemetry, AutoCloseable {
     /** All metrics in Prometheus' text format. */
     public String scrape() {
         return registry.scrape();
+    }
+
+    /** The hops of ticks and orders. */
+    public LatencyMonitor latency() {
+        return latency;
+    }
+
+    /** The current values of the counters and gauges with these names. */
+    public List<MeterValue> read(Set<String> names) {
+        List<MeterValue> values = new ArrayList<>();
+        registry.forEachMeter(meter -> {
+            Meter.Id id = meter.getId();
+            String name = id.getName().startsWith(PREFIX) ? id.getName().substring(PREFIX.length()) : "";
+            if (names.contains(name)) {
+                values.add(new MeterValue(
+                        name,
+                        id.getTags().stream().map(Tag::getValue).toList(),
+                        Objects.requireNonNullElse(id.getDescription(), ""),
+                        (long) meter.measure().iterator().next().getValue()));
+            }
+        });
+        return values;
     }
 
     /** The registry, for libraries with their own metrics. */
@@ -94,7 +123,7 @@ public final class PrometheusTelemetry implements Telemetry, AutoCloseable {
 
     @Override
     public Hop hop(String name) {
-        return hops.hop(name);
+        return latency.hop(name);
     }
 
     @Override

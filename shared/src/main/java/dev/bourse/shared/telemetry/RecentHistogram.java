@@ -1,6 +1,10 @@
 package dev.bourse.shared.telemetry;
 
+import dev.bourse.shared.latency.Distribution;
 import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -9,66 +13,78 @@ import org.HdrHistogram.Recorder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latencies of one hop: their total count and sum, and their distribution over about the last minute. The
- * distribution consists of slices of ten seconds or more, and reads start new slices. If the last read was longer ago,
- * it covers the time since then. Writers never wait. Quantiles are accurate to 1 %.
+ * The latencies of one hop: their total count and sum, and their distribution over up to a minute. The distribution
+ * consists of slices of a second or more. Writers never wait. Quantiles are accurate to 1 %.
  */
 final class RecentHistogram implements Hop {
+    static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     private static final long MAX_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final int DIGITS = 2;
-    private static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final long SLICE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final LongSupplier nanoTime;
     private final Recorder recorder = new Recorder(MAX_NANOS, DIGITS);
     private final LongAdder sumNanos = new LongAdder();
     private final ArrayDeque<Slice> slices = new ArrayDeque<>();
+    private final SortedMap<Long, Long> current = new TreeMap<>();
     private @Nullable Histogram interval;
-    private Histogram current = new Histogram(MAX_NANOS, DIGITS);
-    private long currentSince;
-    private long lastRead;
     private long count;
 
     /**
-     * @param recent the distribution of about the last minute
+     * @param recent the distribution of the requested time
      * @param count the total number of latencies
      * @param sumNanos the total sum
      */
-    record Reading(Histogram recent, long count, long sumNanos) {}
+    record Reading(Distribution recent, long count, long sumNanos) {}
 
-    /** The latencies up to the read at {@code untilNanos}. */
-    private record Slice(Histogram latencies, long untilNanos) {}
+    /** The buckets of a slice. An array needs a fifth of the memory of a map. */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    private record Slice(long[] nanos, long[] counts, long untilNanos) {}
 
     RecentHistogram(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.currentSince = nanoTime.getAsLong();
-        this.lastRead = currentSince;
     }
 
     @Override
     public void record(long nanos) {
-        long bounded = Math.max(0, Math.min(nanos, MAX_NANOS));
+        long bounded = Math.clamp(nanos, 0, MAX_NANOS);
         recorder.recordValue(bounded);
         sumNanos.add(bounded);
     }
 
-    synchronized Reading read() {
+    /** Ends the current slice, and drops those that are a minute old. */
+    synchronized void slice() {
         long now = nanoTime.getAsLong();
-        if (now - currentSince >= SLICE_NANOS) {
-            slices.addLast(new Slice(current, lastRead));
-            current = new Histogram(MAX_NANOS, DIGITS);
-            currentSince = now;
+        drain();
+        slices.addLast(new Slice(array(current.keySet()), array(current.values()), now));
+        current.clear();
+        slices.removeIf(slice -> now - slice.untilNanos() >= MINUTE_NANOS);
+    }
+
+    /** Reads the current slice, and those that have ended within the given time. */
+    synchronized Reading read(long recentNanos) {
+        long now = nanoTime.getAsLong();
+        drain();
+        SortedMap<Long, Long> recent = new TreeMap<>(current);
+        for (Slice slice : slices) {
+            if (now - slice.untilNanos() < recentNanos) {
+                for (int i = 0; i < slice.nanos().length; i++) {
+                    recent.merge(slice.nanos()[i], slice.counts()[i], Long::sum);
+                }
+            }
         }
-        while (!slices.isEmpty() && now - slices.getFirst().untilNanos() >= RECENT_NANOS) {
-            slices.removeFirst();
-        }
-        lastRead = now;
+        return new Reading(new Distribution(recent), count, sumNanos.sum());
+    }
+
+    private void drain() {
         interval = recorder.getIntervalHistogram(interval);
         count += interval.getTotalCount();
-        current.add(interval);
-        Histogram recent = new Histogram(MAX_NANOS, DIGITS);
-        recent.add(current);
-        slices.forEach(slice -> recent.add(slice.latencies()));
-        return new Reading(recent, count, sumNanos.sum());
+        interval.recordedValues()
+                .forEach(bucket ->
+                        current.merge(bucket.getValueIteratedTo(), bucket.getCountAtValueIteratedTo(), Long::sum));
+    }
+
+    private static long[] array(Collection<Long> values) {
+        return values.stream().mapToLong(Long::longValue).toArray();
     }
 }

@@ -1,6 +1,7 @@
 package dev.bourse.classification;
 
 import dev.bourse.classification.partition.EngineVersion;
+import dev.bourse.shared.message.StateBatch;
 import dev.bourse.shared.telemetry.Counter;
 import dev.bourse.shared.telemetry.Hop;
 import dev.bourse.shared.telemetry.Telemetry;
@@ -25,6 +26,8 @@ final class ClassificationMetrics {
     private final Counter lostLogs;
     private final Hop failover;
     private final Hop arrival;
+    private final Hop application;
+    private final Hop total;
 
     ClassificationMetrics(Telemetry telemetry) {
         this.telemetry = telemetry;
@@ -40,14 +43,20 @@ final class ClassificationMetrics {
         lostLogs = telemetry.counter("classification.log.gone", "Logs of signals lost with all of their copies");
         failover = telemetry.hop("failover.classification");
         arrival = telemetry.hop("state-classification");
+        application = telemetry.hop("classification");
+        total = telemetry.hop("tick.signal");
     }
 
-    void arrived(long nanos) {
-        arrival.record(nanos);
+    void arrived(StateBatch batch, long nowNanos) {
+        arrival.record(nowNanos - batch.header().publishedNanos(), batch);
     }
 
-    void classified(int size) {
-        states.add(size);
+    void classified(StateBatch batch, long beganNanos, long nowNanos) {
+        states.add(batch.size());
+        application.record(nowNanos - beganNanos, batch);
+        if (batch.header().ingestedNanos() > 0) {
+            total.record(nowNanos - batch.header().ingestedNanos(), batch);
+        }
     }
 
     void signals(int count) {

@@ -177,7 +177,7 @@ final class ClassificationVerticle extends VerticleBase {
         if (releasing) {
             return;
         }
-        engines.metrics().arrived(node.clock().nanos() - states.header().publishedNanos());
+        engines.metrics().arrived(states, node.clock().nanos());
         waiting.add(states);
         drain();
     }
@@ -191,6 +191,7 @@ final class ClassificationVerticle extends VerticleBase {
     }
 
     private void classify(StateBatch states) {
+        long began = node.clock().nanos();
         long sequence = states.header().sequence();
         watermark = Math.max(watermark, states.header().watermark());
         List<Signal> signals;
@@ -203,13 +204,13 @@ final class ClassificationVerticle extends VerticleBase {
         classified = sequence;
         List<Signal> further = deduplicator.cheap(sequence, signals);
         if (later.isEmpty()) {
-            publish(states, further, signals, () -> acknowledge(states));
+            publish(states, further, signals, () -> acknowledge(states, began));
         } else {
             publish(states, further, signals, () -> {});
             // An empty batch waits, too, because its acknowledgement includes the batches before it.
             later.classify(states, results -> {
                 List<Signal> more = deduplicator.heavy(sequence, results);
-                publish(states, more, results, () -> acknowledge(states));
+                publish(states, more, results, () -> acknowledge(states, began));
             });
         }
         checkpointer.classified(sequence);
@@ -238,9 +239,9 @@ final class ClassificationVerticle extends VerticleBase {
         }
     }
 
-    private void acknowledge(StateBatch states) {
+    private void acknowledge(StateBatch states, long began) {
         receiver.acknowledge(states);
-        engines.metrics().classified(states.size());
+        engines.metrics().classified(states, began, node.clock().nanos());
         long unknown = classifiers.cheap().unknown();
         engines.metrics().unknown(unknown - unknownReported);
         unknownReported = unknown;

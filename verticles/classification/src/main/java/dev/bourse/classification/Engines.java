@@ -4,6 +4,7 @@ import dev.bourse.classification.checkpoint.ClassificationCheckpoint.EngineIdent
 import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.log.ResultLog;
 import dev.bourse.classification.payload.EngineLoader;
+import dev.bourse.classification.serving.EngineServer;
 import dev.bourse.shared.config.StartFailure;
 import dev.bourse.shared.message.Signal;
 import dev.bourse.shared.telemetry.Health;
@@ -41,6 +42,8 @@ final class Engines implements AutoCloseable {
         this.file = file;
         this.log = file == null ? null : new ResultLog(file);
         telemetry.health().ready("classification.engines", this::health);
+        engines.forEach(loaded -> EngineServer.measure(
+                telemetry, loaded.engine().id(), loaded.engine().version(), () -> true));
         if (file != null) {
             telemetry.gauge("classification.log.dropped", "Results that were not logged", file::dropped);
         }

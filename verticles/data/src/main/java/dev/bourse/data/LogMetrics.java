@@ -1,6 +1,7 @@
 package dev.bourse.data;
 
 import dev.bourse.shared.log.AppendResult;
+import dev.bourse.shared.message.TickBatch;
 import dev.bourse.shared.telemetry.Counter;
 import dev.bourse.shared.telemetry.Hop;
 import dev.bourse.shared.telemetry.Telemetry;
@@ -11,6 +12,7 @@ import org.slf4j.LoggerFactory;
 final class LogMetrics {
     private static final Logger LOG = LoggerFactory.getLogger(LogMetrics.class);
 
+    private final Hop batching;
     private final Hop append;
     private final Counter full;
     private final Counter retries;
@@ -18,6 +20,7 @@ final class LogMetrics {
     private final Counter lost;
 
     LogMetrics(Telemetry telemetry) {
+        batching = telemetry.hop("data");
         append = telemetry.hop("append");
         full = telemetry.counter("data.log.full", "Appends refused because the log of a partition was full");
         retries = telemetry.counter("data.log.retries", "Failed requests to the logs of partitions");
@@ -25,8 +28,9 @@ final class LogMetrics {
         lost = telemetry.counter("data.log.gone", "Logs of partitions that were lost with all copies");
     }
 
-    void appended(long nanos) {
-        append.record(nanos);
+    void appended(TickBatch batch, long nanos) {
+        batching.record(batch.header().publishedNanos() - batch.header().ingestedNanos(), batch);
+        append.record(nanos, batch);
     }
 
     void full() {

@@ -192,7 +192,7 @@ final class LoggedSender implements TickSender {
                 fullPauses.reset();
                 failurePauses.reset();
                 long took = node.clock().nanos() - begun;
-                metrics.appended(took);
+                metrics.appended(append.batch(), took);
                 newest = append.batch();
                 publish(window.appended(append.batch().size()));
                 owner.logged(append.positions());

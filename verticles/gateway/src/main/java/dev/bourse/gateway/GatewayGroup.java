@@ -6,9 +6,9 @@ import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.gateway.inprocess.InProcessExchange;
+import dev.bourse.gateway.link.CommandLatency;
 import dev.bourse.gateway.link.SequencerLink;
 import dev.bourse.gateway.model.ReadModel;
-import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.service.InternalUsers;
 import dev.bourse.shared.access.Role;
 import dev.bourse.shared.cluster.Node;
@@ -114,9 +114,8 @@ public final class GatewayGroup implements Group {
         return switch (options.exchange()) {
             case SEQUENCER -> {
                 ModelSnapshots snapshots = snapshots(options.model().snapshots(), telemetry);
-                SequencerLink link = link(options, address, snapshots, telemetry);
-                Exchange measured = link.measured(telemetry.hop("exchange.command"));
-                yield new GatewayServer.ExchangeAccess(measured, link, snapshots);
+                SequencerLink link = link(options, address, snapshots, clock, telemetry);
+                yield new GatewayServer.ExchangeAccess(link, link, snapshots);
             }
             case IN_PROCESS -> {
                 LOG.warn("the exchange runs inside this process without a journal, its data is lost at the end");
@@ -181,7 +180,11 @@ public final class GatewayGroup implements Group {
     }
 
     private SequencerLink link(
-            GatewayOptions options, ExchangeAddress address, ModelSnapshots snapshots, Telemetry telemetry) {
+            GatewayOptions options,
+            ExchangeAddress address,
+            ModelSnapshots snapshots,
+            Clock clock,
+            Telemetry telemetry) {
         // The folder is locked, so no other process connects with the same name.
         String name = "gateway-"
                 + Integer.toHexString(options.storage()
@@ -199,7 +202,8 @@ public final class GatewayGroup implements Group {
                                 name,
                                 timeout,
                                 error -> LOG.warn("error on the connection to the exchange", error))),
-                snapshots);
+                snapshots,
+                new CommandLatency(clock, telemetry));
         telemetry.gauge(
                 "gateway.exchange.connected",
                 "1 if the exchange has a leader that accepts commands",

@@ -147,7 +147,7 @@ public final class GatewayServer extends VerticleBase {
         ConnectionGuard guard = new ConnectionGuard(network.connections(), clock, telemetry);
         AccountAccess accounts = new AccountAccess(management.users(), service);
         EventCalls events = new EventCalls(service, accounts);
-        Calls calls = new Calls(service, contract, management.audit(service))
+        Calls calls = new Calls(service, contract, management.audit(service), telemetry.hop("gateway"))
                 .putIndependent(Call.CONTRACT, request -> Future.succeededFuture(Reply.ok(contract.document())))
                 .putIndependent(Call.TIME, request -> Future.succeededFuture(Reply.ok(time())));
         management.addTo(calls, service, accounts);

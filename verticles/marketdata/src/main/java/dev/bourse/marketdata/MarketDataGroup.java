@@ -12,6 +12,7 @@ import dev.bourse.marketdata.multicast.MulticastSender;
 import dev.bourse.marketdata.multicast.NoMulticast;
 import dev.bourse.marketdata.publish.LatestSnapshots;
 import dev.bourse.marketdata.publish.TradeBatch;
+import dev.bourse.marketdata.reader.MarketLatency;
 import dev.bourse.marketdata.reader.MarketReader;
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.config.Settings;
@@ -118,6 +119,7 @@ public final class MarketDataGroup extends ServiceGroup {
                 latest,
                 sender,
                 node.clock(),
+                new MarketLatency(node.clock(), node.telemetry()),
                 options.clients().interval().toNanos());
         closeOnStop(node, reader);
         reader.start();

@@ -1,9 +1,11 @@
 package dev.bourse.state;
 
+import dev.bourse.shared.message.TickBatch;
 import dev.bourse.shared.telemetry.Counter;
 import dev.bourse.shared.telemetry.Hop;
 import dev.bourse.shared.telemetry.Telemetry;
 import dev.bourse.state.instrument.TickOutcome;
+import dev.bourse.state.partition.StatePartition;
 import dev.bourse.state.partition.TickCounts;
 import java.util.Locale;
 
@@ -25,6 +27,7 @@ final class StateMetrics {
     private final Hop checkpoint;
     private final Hop failover;
     private final Hop arrival;
+    private final Hop application;
 
     StateMetrics(Telemetry telemetry) {
         for (TickOutcome outcome : TickOutcome.values()) {
@@ -50,11 +53,12 @@ final class StateMetrics {
         checkpoint = telemetry.hop("state.checkpoint");
         failover = telemetry.hop("failover.state");
         arrival = telemetry.hop("data-state");
+        application = telemetry.hop("state");
     }
 
     /** Records the time of a batch from the data stage to this process. */
-    void arrived(long nanos) {
-        arrival.record(nanos);
+    void arrived(TickBatch ticks, long nowNanos) {
+        arrival.record(nowNanos - ticks.header().publishedNanos(), ticks);
     }
 
     /** Records a stored checkpoint with its size and the time since its start. */
@@ -94,9 +98,10 @@ final class StateMetrics {
         return new Reporter(counts);
     }
 
-    /** Counts the results of a batch. */
-    void applied(int states, long droppedIntervals) {
-        sent.add(states);
+    /** Counts the results of a batch, and the time since a {@link System#nanoTime}. */
+    void applied(TickBatch ticks, long began, StatePartition.Applied states, long droppedIntervals) {
+        application.record(System.nanoTime() - began, ticks);
+        sent.add(states.instruments().length);
         derivedDropped.add(droppedIntervals);
     }
 

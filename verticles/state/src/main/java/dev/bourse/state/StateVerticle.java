@@ -216,7 +216,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     }
 
     private void received(TickBatch ticks) {
-        metrics.arrived(node.clock().nanos() - ticks.header().publishedNanos());
+        metrics.arrived(ticks, node.clock().nanos());
         pending.add(ticks);
         drain();
     }
@@ -229,7 +229,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
                 return;
             }
             pending.remove();
-            apply(next);
+            apply(next, System.nanoTime());
             appliedTicks += next.size();
             if (appliedTicks >= TURN_TICKS) {
                 yielded = true;
@@ -246,7 +246,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     }
 
     /** A batch of states has the number of its batch of ticks. */
-    private void apply(TickBatch ticks) {
+    private void apply(TickBatch ticks, long began) {
         BatchHeader header = ticks.header();
         if (checkpointer != null && header.sequence() > sender.nextSequence()) {
             sender.skipTo(header.sequence());
@@ -256,7 +256,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         watermark = Math.max(watermark, header.watermark());
         endpoint.sent(sender.send(watermark, header.ingestedNanos(), applied::batch));
         reporter.report();
-        metrics.applied(applied.instruments().length, partition.closes().takeDropped());
+        metrics.applied(ticks, began, applied, partition.closes().takeDropped());
         publisher.watermark(watermark);
         receiver.acknowledge(ticks);
         if (checkpointer != null) {

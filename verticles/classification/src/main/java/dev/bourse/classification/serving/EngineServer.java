@@ -12,6 +12,7 @@ import dev.bourse.shared.cluster.PartitionOwner;
 import dev.bourse.shared.message.Signal;
 import dev.bourse.shared.message.SignalBatch;
 import dev.bourse.shared.message.StateBatch;
+import dev.bourse.shared.telemetry.Telemetry;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.eventbus.Message;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -166,7 +168,25 @@ public final class EngineServer implements PartitionOwner {
         return engine.evaluate(request);
     }
 
+    /** Shows as a metric whether this process runs a version of an engine. */
+    public static void measure(Telemetry telemetry, String engine, String version, BooleanSupplier runs) {
+        telemetry.gauge(
+                "classification.engine",
+                "1 if this process runs the version of an engine",
+                () -> runs.getAsBoolean() ? 1 : 0,
+                "engine",
+                engine,
+                "version",
+                version);
+    }
+
+    private boolean runs(EngineVersion version) {
+        Served served = engines.get(version);
+        return served != null && served.engine.succeeded();
+    }
+
     private Served load(EngineVersion version) {
+        measure(node.telemetry(), version.engine(), version.name(), () -> runs(version));
         Served served = new Served();
         served.usedNanos = node.clock().nanos();
         long started = node.clock().nanos();

@@ -89,6 +89,7 @@ public final class ExchangeGroup implements Group {
 
     private static void register(Telemetry telemetry, SequencerNode node) {
         SequencerCounts counts = node.counts();
+        counts.measure(telemetry);
         telemetry.health().live("sequencer", () -> {
             String ended = node.ended();
             return ended == null ? Health.Status.up("running") : Health.Status.down("has ended: " + ended);

@@ -16,15 +16,22 @@ final class PendingCommands implements AnswerListener {
     /** A failover takes less time. Commands wait for a new leader, and are rejected only after this time. */
     private static final long MAX_FAILOVER_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final ConcurrentHashMap<Long, Promise<CommittedAnswer>> pending = new ConcurrentHashMap<>();
+    private final CommandLatency latency;
+    private final ConcurrentHashMap<Long, Sent> pending = new ConcurrentHashMap<>();
     private volatile Connection connection = new Connection(false, "not connected yet", System.nanoTime());
 
     private record Connection(boolean connected, String state, long sinceNanos) {}
 
+    private record Sent(Promise<CommittedAnswer> promise, long nanos) {}
+
+    PendingCommands(CommandLatency latency) {
+        this.latency = latency;
+    }
+
     /** Registers a command that will be sent, and returns its answer. */
     Future<CommittedAnswer> await(byte[] command) {
         Promise<CommittedAnswer> promise = Promise.promise();
-        pending.put(correlation(command), promise);
+        pending.put(correlation(command), new Sent(promise, System.nanoTime()));
         return promise.future();
     }
 
@@ -55,9 +62,10 @@ final class PendingCommands implements AnswerListener {
 
     @Override
     public void onAnswer(long correlationId, dev.bourse.exchange.client.ExchangeAnswer answer) {
-        Promise<CommittedAnswer> promise = pending.remove(correlationId);
-        if (promise != null) {
-            promise.complete(copy(answer));
+        Sent sent = pending.remove(correlationId);
+        if (sent != null) {
+            latency.answered(sent.nanos(), answer);
+            sent.promise().complete(copy(answer));
         }
     }
 
@@ -74,9 +82,9 @@ final class PendingCommands implements AnswerListener {
     }
 
     private void fail(long correlationId, ExchangeFailure failure) {
-        Promise<CommittedAnswer> promise = pending.remove(correlationId);
-        if (promise != null) {
-            promise.fail(failure);
+        Sent sent = pending.remove(correlationId);
+        if (sent != null) {
+            sent.promise().fail(failure);
         }
     }
 

@@ -33,7 +33,7 @@ public final class SequencerLink implements Exchange, Outputs {
     private final Supplier<ExchangeConnection> opener;
     private final ConnectedOutputs.Connections source = new ConnectedOutputs.Connections(this::connect, this::send);
     private final ModelSnapshots snapshots;
-    private final PendingCommands commands = new PendingCommands();
+    private final PendingCommands commands;
     private final Promise<Void> ended = Promise.promise();
     private final IdleStrategy idle = new BackoffIdleStrategy(0, 0, 1_000, MAX_PARK_NANOS);
     private volatile @Nullable ExchangeClient client;
@@ -48,7 +48,8 @@ public final class SequencerLink implements Exchange, Outputs {
      * @param opener opens a connection for this link. Blocks, and throws if there is no node to connect to
      * @param snapshots snapshots of the model that follows the outputs
      */
-    public SequencerLink(Supplier<ExchangeConnection> opener, ModelSnapshots snapshots) {
+    public SequencerLink(Supplier<ExchangeConnection> opener, ModelSnapshots snapshots, CommandLatency latency) {
+        commands = new PendingCommands(latency);
         this.opener = opener;
         this.snapshots = snapshots;
     }

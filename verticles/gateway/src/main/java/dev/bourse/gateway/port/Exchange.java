@@ -1,7 +1,6 @@
 package dev.bourse.gateway.port;
 
 import dev.bourse.gateway.order.CommittedAnswer;
-import dev.bourse.shared.telemetry.Hop;
 import io.vertx.core.Future;
 
 /** Executes commands. */
@@ -13,12 +12,4 @@ public interface Exchange {
      * @param command an SBE message of the core's schema, with its header
      */
     Future<CommittedAnswer> submit(byte[] command);
-
-    /** The same exchange, which also records the time from each command to its answer. */
-    default Exchange measured(Hop hop) {
-        return command -> {
-            long sent = System.nanoTime();
-            return submit(command).onSuccess(answer -> hop.record(System.nanoTime() - sent));
-        };
-    }
 }

@@ -1,10 +1,12 @@
 package dev.bourse.gateway.service;
 
 import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.Scope;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.shared.http.Contract;
 import dev.bourse.shared.http.Reply;
 import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.shared.telemetry.Hop;
 import io.vertx.core.Future;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -21,12 +23,15 @@ public final class Calls {
     private final ExchangeService exchange;
     private final Contract contract;
     private final Audit audit;
+    private final Hop trading;
 
     /**
      * @param exchange knows whether the read model is up to date
      * @param audit records calls in the audit log
+     * @param trading records the time in which a trading call is checked and becomes a command
      */
-    public Calls(ExchangeService exchange, Contract contract, Audit audit) {
+    public Calls(ExchangeService exchange, Contract contract, Audit audit, Hop trading) {
+        this.trading = trading;
         this.exchange = exchange;
         this.contract = contract;
         this.audit = audit;
@@ -70,6 +75,7 @@ public final class Calls {
     }
 
     private Future<Reply> handle(Call call, Request request) {
+        long began = System.nanoTime();
         try {
             call.check(request.principal());
             contract.check(
@@ -83,7 +89,11 @@ public final class Calls {
             if (!independent.contains(call)) {
                 exchange.requireCurrent();
             }
-            return handler.answer(request);
+            Future<Reply> reply = handler.answer(request);
+            if (call.scope() == Scope.TRADE) {
+                trading.record(System.nanoTime() - began);
+            }
+            return reply;
         } catch (RuntimeException refused) {
             return Future.failedFuture(refused);
         }

@@ -17,6 +17,7 @@ public final class MarketReader extends ModelHost<MarketModel> {
 
     private final LatestSnapshots latest;
     private final Sender sender;
+    private final MarketLatency latency;
     private final long intervalNanos;
     private long publishedAt;
 
@@ -51,10 +52,12 @@ public final class MarketReader extends ModelHost<MarketModel> {
             LatestSnapshots latest,
             Sender sender,
             Clock clock,
+            MarketLatency latency,
             long intervalNanos) {
         super(outputs, snapshots, markets, clock, MAX_QUERIES);
         this.latest = latest;
         this.sender = sender;
+        this.latency = latency;
         this.intervalNanos = intervalNanos;
         publishedAt = System.nanoTime() - intervalNanos;
     }
@@ -67,6 +70,7 @@ public final class MarketReader extends ModelHost<MarketModel> {
 
     @Override
     protected void update(MarketModel market, boolean history) {
+        latency.applied(applied(), time(), history);
         if (history) {
             sender.skipHistory();
             latest.skipTrades(market);
@@ -76,6 +80,7 @@ public final class MarketReader extends ModelHost<MarketModel> {
             publishedAt = now;
             market.advanceCandles(market.time());
             latest.publish(market);
+            latency.published();
         }
     }
 

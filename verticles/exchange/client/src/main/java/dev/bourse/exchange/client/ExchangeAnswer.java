@@ -54,6 +54,16 @@ public final class ExchangeAnswer {
         return decoder.firstOutput();
     }
 
+    /** Returns the log's time of the command in microseconds, or 0 if it has no output. */
+    public long loggedMicros() {
+        return begin < end ? Messages.timeOfOutput(buffer, begin) : 0;
+    }
+
+    /** Returns the low 32 bits of the time in microseconds at which the leader sent the answer, or 0. */
+    public int sentMicros() {
+        return decoder.sentMicros();
+    }
+
     /** Returns how many outputs the command caused. */
     public int outputs() {
         return decoder.outputs();

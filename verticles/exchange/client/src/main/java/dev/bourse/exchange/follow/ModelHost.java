@@ -150,6 +150,11 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
                 });
     }
 
+    /** Returns the number of the last applied output. During {@link #update}, it is ahead of {@link #number}. */
+    protected final long applied() {
+        return subscription.hasBegun() ? subscription.next() - 1 : 0;
+    }
+
     /** Returns the log's time of the last outputs, in microseconds, or 0 before the first. */
     protected final long time() {
         return subscription.time();
@@ -240,7 +245,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
             long now = System.nanoTime();
             readAt = read > 0 ? now : readAt;
             update(model, !caughtUp);
-            long applied = subscription.hasBegun() ? subscription.next() - 1 : 0;
+            long applied = applied();
             failure = applied == number ? failure : Optional.empty();
             number = applied;
             since = model.since();

@@ -68,6 +68,11 @@ public final class Messages {
         return buffer.getLong(offset + CORRELATION_OF_OUTPUT, ByteOrder.LITTLE_ENDIAN);
     }
 
+    /** Returns the time of an output in the log, in microseconds. */
+    public static long timeOfOutput(DirectBuffer buffer, int offset) {
+        return buffer.getLong(offset + HEADER + 2 * Long.BYTES, ByteOrder.LITTLE_ENDIAN);
+    }
+
     /** Returns the number of an output. */
     public static long numberOfOutput(DirectBuffer buffer, int offset) {
         return buffer.getLong(offset + HEADER, ByteOrder.LITTLE_ENDIAN);

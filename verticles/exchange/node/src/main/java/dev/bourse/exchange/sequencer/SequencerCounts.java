@@ -1,9 +1,11 @@
 package dev.bourse.exchange.sequencer;
 
 import dev.bourse.exchange.core.PlannedMarket;
+import dev.bourse.shared.telemetry.Telemetry;
 import io.aeron.cluster.service.Cluster;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counters and state of a node's service. The service's thread writes them and any thread can read them. Values can be
@@ -30,6 +32,19 @@ public final class SequencerCounts {
     final AtomicLong time = new AtomicLong();
     volatile List<PlannedMarket> markets = List.of();
     volatile Cluster.Role role = Cluster.Role.FOLLOWER;
+
+    private volatile @Nullable LeaderLatency latency;
+
+    /** Records the latency of commands from now on, while this node is the leader. */
+    public void measure(Telemetry telemetry) {
+        latency = new LeaderLatency(telemetry);
+    }
+
+    /** Null on a follower, and before {@link #measure}. */
+    @Nullable
+    LeaderLatency latency() {
+        return isLeader() ? latency : null;
+    }
 
     /** Returns the log's time in microseconds. On a node that serves it is at most 1 s old. */
     public long time() {

@@ -112,11 +112,17 @@ public final class SequencerService implements ClusteredService, SequencedExchan
     @Override
     public void onSessionMessage(
             ClientSession from, long timestamp, DirectBuffer buffer, int offset, int length, Header header) {
+        LeaderLatency latency = counts.latency();
+        long began = latency == null ? 0 : latency.now();
+        long before = exchange.commandNumber();
         session = from;
         if (!exchange.apply(buffer, offset, length, from.id(), timestamp)) {
             SequencerCounts.add(counts.refusedBatches);
         }
         session = null;
+        if (latency != null) {
+            latency.applied(timestamp, began, (int) (exchange.commandNumber() - before), exchange.outputNumber());
+        }
         if (exchange.takeSnapshotMark() && startedCluster().role() == Cluster.Role.LEADER) {
             takeSnapshot.run();
         }
@@ -196,7 +202,9 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         if (to == null || to.isClosing()) {
             return;
         }
-        boolean taken = to.offer(buffer, 0, length) > 0 || offerAgain(to, buffer, length);
+        LeaderLatency latency = counts.latency();
+        DirectBuffer answers = latency == null || refused ? buffer : latency.stamped(buffer, length);
+        boolean taken = to.offer(answers, 0, length) > 0 || offerAgain(to, answers, length);
         // On followers, offers do nothing and succeed. Only the leader closes sessions, and the log informs the other
         // nodes.
         if ((!taken || refused) && startedCluster().role() == Cluster.Role.LEADER) {
