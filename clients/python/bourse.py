@@ -189,6 +189,10 @@ class Bourse:
         """What the account traded and has open, by instrument."""
         return self.call("GET", "/v1/positions")
 
+    def latency(self, seconds=10):
+        """The latency of each hop of an order and of a tick in the last 1, 10 or 60 seconds, by the hop's name."""
+        return {hop["hop"]: hop for hop in self.call("GET", "/v1/system/latency", seconds=seconds)["hops"]}
+
     def events(self, after=None):
         """Yields what happens to the account's orders, each event once: from now on, or after a sequence."""
         wait = _Backoff()

@@ -11,6 +11,7 @@ import { Retry } from './retry.ts';
 import { Session } from './session.ts';
 import { randomId, sign, type Signature } from './signature.ts';
 import { followPatterns } from './subscription.ts';
+import { System } from './system.ts';
 import type {
   AccountEvent,
   Candle,
@@ -31,6 +32,7 @@ export type * from './order-types.ts';
 export { pathOf, Problem, type Query } from './request.ts';
 export { randomId } from './signature.ts';
 export type * from './position-types.ts';
+export type * from './system-types.ts';
 export type * from './types.ts';
 
 const BEARER = 'Bearer ';
@@ -66,6 +68,8 @@ export class Bourse {
   /** Signs users in and out, for pages. */
   readonly session: Session;
   readonly preferences: Preferences = new Preferences(this);
+  /** Processes, latency and queues. */
+  readonly system: System = new System(this);
 
   private readonly url: string;
   private readonly options: Options;

@@ -1154,6 +1154,131 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/ConfigurationHistory'}
         default: {$ref: '#/components/responses/Refused'}
+  /v1/system:
+    get:
+      operationId: system
+      summary: Get the map of the running system
+      description: >-
+        Roles: operator, auditor. The gateway asks all processes through Redis. Without Redis, it knows only its own process.
+      x-roles: [operator, auditor]
+      responses:
+        '200':
+          description: Processes, partitions, failovers, engines and servers
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SystemMap'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/system/queues:
+    get:
+      operationId: queues
+      summary: Get the queues, losses, drops and conflation
+      description: >-
+        Roles: operator, auditor. Counts begin with the start of each process.
+      x-roles: [operator, auditor]
+      responses:
+        '200':
+          description: The meters of all processes
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SystemQueues'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/system/latency:
+    get:
+      operationId: latency
+      summary: Get the latency of each hop of an order and of a tick
+      description: >-
+        Roles: trader, operator, auditor. The quantiles cover all messages in all processes, and are accurate to 1 %.
+      x-roles: [trader, operator, auditor]
+      parameters:
+        - {name: seconds, in: query, schema: {type: integer, minimum: 1, maximum: 60, default: 10}, description: 'The last 1, 10 or 60 seconds'}
+      responses:
+        '200':
+          description: The hops in the order of their flow
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SystemLatency'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/system/bursts:
+    get:
+      operationId: bursts
+      summary: Get the traffic of a hop in windows of 5 ms
+      description: >-
+        Roles: operator, auditor. It counts ticks, states, commands or outputs in all processes.
+      x-roles: [operator, auditor]
+      parameters:
+        - {name: hop, in: query, schema: {type: string, minLength: 1, maxLength: 64, default: match}, description: A hop of /v1/system/latency}
+        - {name: seconds, in: query, schema: {type: integer, minimum: 1, maximum: 60, default: 10}, description: Number of the last seconds}
+      responses:
+        '200':
+          description: The count of each window
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/HopBursts'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/system/breaches:
+    get:
+      operationId: breaches
+      summary: List the breaches of latency thresholds, newest first
+      description: >-
+        Roles: operator, auditor. Each process keeps its newest 32. Their traffic is empty in this list.
+      x-roles: [operator, auditor]
+      responses:
+        '200':
+          description: Up to 100 breaches
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Breaches'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/system/breaches/{process}/{time}:
+    get:
+      operationId: breach
+      summary: Get the traffic around a breach
+      description: >-
+        Roles: operator, auditor. It has up to 1,000 messages of the process on each side of the late one.
+      x-roles: [operator, auditor]
+      parameters:
+        - {name: process, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 253}, description: Name of the process}
+        - {name: time, in: path, required: true, schema: {type: integer, format: int64, minimum: 0}, description: Time of the late message}
+      responses:
+        '200':
+          description: The breach with its traffic
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Breach'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/system/kills:
+    get:
+      operationId: kills
+      summary: List the last kills and what they lost, newest first
+      description: >-
+        Roles: operator, auditor. An outcome changes while its state is recovering.
+      x-roles: [operator, auditor]
+      responses:
+        '200':
+          description: Up to 10 kills
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Kills'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      operationId: killProcess
+      summary: Kill a process to test the failover
+      description: >-
+        Roles: operator. The process must have been started with node.killable. All processes must be ready, and the last kill must have its
+        outcome.
+      x-roles: [operator]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/KillRequest'}
+      responses:
+        '200':
+          description: The kill. GET has its outcome later
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Kill'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/calendar:
     get:
       operationId: calendar
@@ -3175,6 +3300,212 @@ components:
                     key: {type: string, description: The changed setting}
                     before: {type: string, description: The old value. Missing if it had the default}
                     after: {type: string, description: The new value. Missing if it has the default again}
+    KillRequest:
+      type: object
+      additionalProperties: false
+      required: [process]
+      properties:
+        process: {type: string, minLength: 1, maxLength: 253, description: 'Name of a process, such as state-1'}
+    SystemMap:
+      type: object
+      additionalProperties: false
+      required: [time, processes, exchange, servers, engines, safe, partitions, failovers]
+      properties:
+        time: {type: integer}
+        processes: {type: array, items: {$ref: '#/components/schemas/SystemProcess'}}
+        exchange: {type: array, items: {$ref: '#/components/schemas/ExchangeNode'}}
+        servers: {type: array, items: {$ref: '#/components/schemas/Check'}}
+        engines: {type: array, items: {$ref: '#/components/schemas/RunningEngine'}}
+        safe: {type: boolean, description: Whether all data of the analysis has its copies}
+        partitions: {type: array, items: {$ref: '#/components/schemas/PartitionOwner'}}
+        failovers: {type: array, items: {$ref: '#/components/schemas/Failover'}}
+    SystemProcess:
+      type: object
+      additionalProperties: false
+      required: [name, state, groups, version, pid, started, killable, checks]
+      properties:
+        name: {type: string}
+        state: {type: string, enum: [ready, not-ready, silent]}
+        groups: {type: array, items: {type: string}}
+        version: {type: string}
+        pid: {type: integer}
+        started: {type: integer}
+        killable: {type: boolean}
+        checks: {type: array, items: {$ref: '#/components/schemas/Check'}}
+    Check:
+      type: object
+      additionalProperties: false
+      required: [name, up, reason]
+      properties:
+        name: {type: string}
+        up: {type: boolean}
+        reason: {type: string}
+    ExchangeNode:
+      type: object
+      additionalProperties: false
+      required: [process, leader, sequence]
+      properties:
+        process: {type: string}
+        leader: {type: boolean}
+        sequence: {type: integer, description: Number of its last output}
+    RunningEngine:
+      type: object
+      additionalProperties: false
+      required: [engine, version, process]
+      properties:
+        engine: {type: string}
+        version: {type: string}
+        process: {type: string}
+    PartitionOwner:
+      type: object
+      additionalProperties: false
+      required: [group, partition, owner, epoch, applied, lag]
+      properties:
+        group: {type: string, enum: [data, state, classification]}
+        partition: {type: integer}
+        owner: {type: string, description: Name of the process. Empty if there is none}
+        epoch: {type: integer}
+        applied: {type: integer, description: Last batch that the group has processed}
+        lag: {type: integer, description: Batches in the log after it}
+    Failover:
+      type: object
+      additionalProperties: false
+      required: [group, from, to, partitions, time, millis]
+      properties:
+        group: {type: string}
+        from: {type: string}
+        to: {type: string}
+        partitions: {type: integer}
+        time: {type: integer, description: Time at which the death was detected}
+        millis: {type: integer, description: Duration until the last partition was active again}
+    SystemQueues:
+      type: object
+      additionalProperties: false
+      required: [time, meters]
+      properties:
+        time: {type: integer}
+        meters: {type: array, items: {$ref: '#/components/schemas/MeterTotal'}}
+    MeterTotal:
+      type: object
+      additionalProperties: false
+      required: [meter, kind, meaning, value, processes]
+      properties:
+        meter: {type: string}
+        kind: {type: string, enum: [queued, lost, dropped, conflated]}
+        meaning: {type: string}
+        value: {type: integer}
+        processes: {type: object, description: The value in each process by its name}
+    SystemLatency:
+      type: object
+      additionalProperties: false
+      required: [time, seconds, hops]
+      properties:
+        time: {type: integer}
+        seconds: {type: integer}
+        hops: {type: array, items: {$ref: '#/components/schemas/HopLatency'}}
+    HopLatency:
+      type: object
+      additionalProperties: false
+      required: [hop, flow, kind, meaning, messages, nanos, late, lost]
+      properties:
+        hop: {type: string}
+        flow: {type: string, enum: [order, tick]}
+        kind: {type: string, enum: [application, transit, total]}
+        meaning: {type: string}
+        messages: {type: integer, description: Messages in the requested seconds. Without any the quantiles are 0}
+        nanos: {$ref: '#/components/schemas/HopNanos'}
+        late: {type: integer, description: Messages above the threshold since the start of the processes}
+        lost: {type: integer, description: Losses since the start of the processes}
+    HopNanos:
+      type: object
+      additionalProperties: false
+      required: [p50, p99, max, threshold]
+      properties:
+        p50: {type: integer}
+        p99: {type: integer}
+        max: {type: integer}
+        threshold: {type: integer}
+    HopBursts:
+      type: object
+      additionalProperties: false
+      required: [hop, start, windowMicros, peak, counts]
+      properties:
+        hop: {type: string}
+        start: {type: integer, description: Beginning of the first window}
+        windowMicros: {type: integer}
+        peak: {type: integer, description: Highest count}
+        counts: {type: array, items: {type: integer}}
+    Breaches:
+      type: object
+      additionalProperties: false
+      required: [breaches]
+      properties:
+        breaches: {type: array, items: {$ref: '#/components/schemas/Breach'}}
+    Breach:
+      type: object
+      additionalProperties: false
+      required: [process, late, thresholdNanos, traffic]
+      properties:
+        process: {type: string}
+        late: {$ref: '#/components/schemas/Passage'}
+        thresholdNanos: {type: integer}
+        traffic: {type: array, items: {$ref: '#/components/schemas/Passage'}}
+    Passage:
+      type: object
+      additionalProperties: false
+      required: [time, hop, nanos, items, partition, sequence]
+      properties:
+        time: {type: integer, description: End of the hop}
+        hop: {type: string}
+        nanos: {type: integer}
+        items: {type: integer, description: Size of the batch}
+        partition: {type: integer, description: Is -1 if the message has none}
+        sequence: {type: integer, description: Number of the batch or of the last output of the exchange. 0 if there is none}
+    Kills:
+      type: object
+      additionalProperties: false
+      required: [kills]
+      properties:
+        kills: {type: array, items: {$ref: '#/components/schemas/Kill'}}
+    Kill:
+      type: object
+      additionalProperties: false
+      required: [number, time, process, user, outcome]
+      properties:
+        number: {type: integer}
+        time: {type: integer}
+        process: {type: string}
+        user: {type: string}
+        outcome: {$ref: '#/components/schemas/KillOutcome'}
+    KillOutcome:
+      type: object
+      additionalProperties: false
+      required: [state, restartMillis, streams, increases, failovers]
+      properties:
+        state: {type: string, enum: [recovering, nothing-lost, lost, not-recovered]}
+        restartMillis: {type: integer, description: Time until the process was seen ready again. 0 if it was not}
+        streams: {type: array, items: {$ref: '#/components/schemas/StreamCount'}}
+        increases: {type: array, items: {$ref: '#/components/schemas/MeterIncrease'}}
+        failovers: {type: array, items: {$ref: '#/components/schemas/Failover'}}
+    StreamCount:
+      type: object
+      additionalProperties: false
+      required: [stream, sent, received, lost]
+      properties:
+        stream: {type: string}
+        sent: {type: integer}
+        received: {type: integer}
+        lost: {type: integer, description: Sequences that a reader had to skip}
+    MeterIncrease:
+      type: object
+      additionalProperties: false
+      required: [process, meter, kind, meaning, count]
+      properties:
+        process: {type: string}
+        meter: {type: string}
+        kind: {type: string, enum: [lost, dropped]}
+        meaning: {type: string}
+        count: {type: integer}
     Calendar:
       type: object
       additionalProperties: false

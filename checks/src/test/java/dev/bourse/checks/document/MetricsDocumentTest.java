@@ -3,6 +3,8 @@ package dev.bourse.checks.document;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.checks.Repository;
+import dev.bourse.gateway.system.SystemMap;
+import dev.bourse.shared.latency.FlowHop;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -44,6 +46,15 @@ class MetricsDocumentTest {
                         .isSubsetOf(known);
             }
         }
+    }
+
+    @Test
+    void theConsoleShowsMetricsAndHopsThatExist() throws Exception {
+        Set<String> known = Metric.registered().keySet();
+
+        assertThat(SystemMap.METERS.stream().map(name -> "bourse_" + name.replace('.', '_')))
+                .allMatch(name -> known.contains(name) || known.contains(name + "_total"));
+        assertThat(FlowHop.values()).extracting(FlowHop::word).isSubsetOf(known);
     }
 
     private static String tables(Collection<Metric> metrics) {

@@ -63,7 +63,7 @@ public final class ProcessSurvey {
     }
 
     /** Whether questions reach other processes. */
-    public boolean isConnected() {
+    private boolean isConnected() {
         return questions.filter(RedisLink::isConnected).isPresent()
                 && answers.filter(RedisLink::isConnected).isPresent();
     }

@@ -11,12 +11,14 @@ import io.vertx.redis.client.Response;
 import io.vertx.redis.client.impl.types.ErrorType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,6 +103,16 @@ public final class RedisLink {
                 ? "it does not answer"
                 : Objects.requireNonNullElse(failure.getMessage(), failure.toString())
                         .replace("\n", " ");
+    }
+
+    /** The fields of the server's {@code INFO}. */
+    public Future<Map<String, String>> info() {
+        return send(Request.cmd(Command.INFO))
+                .map(text -> String.valueOf(text)
+                        .lines()
+                        .map(line -> line.split(":", 2))
+                        .filter(field -> field.length == 2)
+                        .collect(Collectors.toMap(field -> field[0], field -> field[1], (first, second) -> first)));
     }
 
     /** Returns whether there is a connection. */

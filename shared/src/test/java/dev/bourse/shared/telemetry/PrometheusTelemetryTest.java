@@ -78,15 +78,16 @@ class PrometheusTelemetryTest {
         AtomicLong now = new AtomicLong();
         RecentHistogram histogram = new RecentHistogram(now::get);
         histogram.record(1_000);
-        assertThat(histogram.read().recent().getTotalCount()).isEqualTo(1);
+        assertThat(histogram.read(RecentHistogram.MINUTE_NANOS).recent().count())
+                .isEqualTo(1);
 
         for (int i = 0; i < 8; i++) {
             now.addAndGet(TimeUnit.SECONDS.toNanos(10));
-            histogram.read();
+            histogram.slice();
         }
-        RecentHistogram.Reading later = histogram.read();
+        RecentHistogram.Reading later = histogram.read(RecentHistogram.MINUTE_NANOS);
 
-        assertThat(later.recent().getTotalCount()).isZero();
+        assertThat(later.recent().count()).isZero();
         assertThat(later.count()).isEqualTo(1);
         assertThat(later.sumNanos()).isEqualTo(1_000);
     }

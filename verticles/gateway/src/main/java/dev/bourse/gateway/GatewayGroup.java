@@ -21,6 +21,7 @@ import dev.bourse.shared.telemetry.Telemetry;
 import dev.bourse.shared.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.EventBus;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -75,11 +76,19 @@ public final class GatewayGroup implements Group {
 
     @Override
     public Future<?> deploy(Node node, Settings settings) {
-        return deploy(node.clock(), node.telemetry(), settings);
+        return deploy(
+                node.clock(),
+                node.telemetry(),
+                settings,
+                Optional.of(node.vertx().eventBus()));
     }
 
     /** Starts without a cluster. */
     public Future<?> deploy(Clock clock, Telemetry telemetry, Settings settings) {
+        return deploy(clock, telemetry, settings, Optional.empty());
+    }
+
+    private Future<?> deploy(Clock clock, Telemetry telemetry, Settings settings, Optional<EventBus> bus) {
         GatewayOptions options = GatewayOptions.from(settings, ownNode.isPresent());
         FirstPassword first =
                 FirstPassword.from(settings, options.identity().passwords().cost());
@@ -98,7 +107,7 @@ public final class GatewayGroup implements Group {
                         clock,
                         telemetry,
                         random,
-                        redis))
+                        new GatewayServer.Processes(redis, bus)))
                 .compose(created -> vertx.deployVerticle(created).onSuccess(deployed -> {
                     port = created.port();
                     demo = options.identity().registration().demo();

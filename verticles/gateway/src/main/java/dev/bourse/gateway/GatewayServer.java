@@ -22,6 +22,7 @@ import dev.bourse.gateway.service.MarketCopy;
 import dev.bourse.gateway.service.OrderCalls;
 import dev.bourse.gateway.service.ReadCalls;
 import dev.bourse.gateway.service.RiskCalls;
+import dev.bourse.gateway.service.SystemCalls;
 import dev.bourse.gateway.service.TransferCalls;
 import dev.bourse.gateway.socket.Client;
 import dev.bourse.gateway.socket.Sockets;
@@ -34,6 +35,7 @@ import dev.bourse.shared.http.HttpListener;
 import dev.bourse.shared.http.Reply;
 import dev.bourse.shared.http.SessionSource;
 import dev.bourse.shared.http.socket.SocketServer;
+import dev.bourse.shared.management.ProcessSurvey;
 import dev.bourse.shared.redis.RedisAddress;
 import dev.bourse.shared.redis.RedisLink;
 import dev.bourse.shared.telemetry.Health;
@@ -42,6 +44,7 @@ import dev.bourse.shared.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonObject;
@@ -67,7 +70,7 @@ public final class GatewayServer extends VerticleBase {
     private final Clock clock;
     private final Telemetry telemetry;
     private final SecureRandom random;
-    private final Optional<RedisAddress> redis;
+    private final Processes processes;
     private @Nullable OutputQueue queue;
     private @Nullable ExchangeService exchangeService;
     private @Nullable UserManagement identity;
@@ -83,6 +86,9 @@ public final class GatewayServer extends VerticleBase {
      */
     record ExchangeAccess(Exchange commands, Outputs outputs, ModelSnapshots snapshots) {}
 
+    /** The ways to all processes, and to the one of this gateway. */
+    record Processes(Optional<RedisAddress> redis, Optional<EventBus> own) {}
+
     GatewayServer(
             GatewayOptions options,
             Storage storage,
@@ -91,7 +97,7 @@ public final class GatewayServer extends VerticleBase {
             Clock clock,
             Telemetry telemetry,
             SecureRandom random,
-            Optional<RedisAddress> redis) {
+            Processes processes) {
         this.options = options;
         this.storage = storage;
         this.firstPassword = firstPassword;
@@ -101,7 +107,7 @@ public final class GatewayServer extends VerticleBase {
         this.clock = clock;
         this.telemetry = telemetry;
         this.random = random;
-        this.redis = redis;
+        this.processes = processes;
     }
 
     int port() {
@@ -185,12 +191,14 @@ public final class GatewayServer extends VerticleBase {
         return management.start(service, firstPassword, socketServer::check).compose(started -> listen(router, guard));
     }
 
-    /** Adds the calls for the shared configuration, and copies the market to Redis. */
+    /** Adds the calls for the shared configuration and the running system, and copies the market to Redis. */
     private void share(Calls calls, ExchangeService service) {
-        Optional<RedisLink> link = redis.map(
-                address -> RedisLink.open(vertx, address, REDIS_TIMEOUT, connection -> Future.succeededFuture()));
+        Optional<RedisLink> link = processes
+                .redis()
+                .map(address -> RedisLink.open(vertx, address, REDIS_TIMEOUT, connection -> Future.succeededFuture()));
         new ConfigurationCalls(link.map(opened -> new ConfigurationService(vertx, opened, clock, Optional.empty())))
                 .addTo(calls);
+        new SystemCalls(vertx, new ProcessSurvey(vertx, processes.redis(), processes.own()), link, clock).addTo(calls);
         link.map(opened -> new MarketCopy(service, opened))
                 .ifPresent(copy -> vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> copy.update()));
     }

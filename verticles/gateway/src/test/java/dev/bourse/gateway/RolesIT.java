@@ -88,7 +88,8 @@ class RolesIT {
                 gateway.call(made, gateway.user(operator, name, "operator"));
                 bySocket(made, gateway.logIn(name, TestGateway.PASSWORD));
                 logged.put(made.operation(), logged(auditor, name, made.operation()));
-                expected.put(made.operation(), List.of(name, name));
+                boolean monitoring = made.method().equals("GET") && made.path().startsWith("/v1/system");
+                expected.put(made.operation(), monitoring ? List.of() : List.of(name, name));
             }
         }
         assertThat(logged).isEqualTo(expected).isNotEmpty();

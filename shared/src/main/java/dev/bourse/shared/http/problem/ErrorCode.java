@@ -38,6 +38,7 @@ public enum ErrorCode {
     NOT_ENTITLED(403, "The depth needs an entitlement key or an access token"),
     USER_DISABLED(403, "An operator has disabled the user"),
     REGISTRATION_CLOSED(403, "Only an operator can create users"),
+    NOT_KILLABLE(403, "The process was started without the setting node.killable"),
     DEMO_CLOSED(403, "Demo accounts need gateway.demo=true and a client on the same machine"),
     FOREIGN_ORIGIN(403, "Pages of this origin may not use the server"),
 
@@ -53,6 +54,7 @@ public enum ErrorCode {
     // Users and accounts.
     UNKNOWN_USER(404, "The user does not exist"),
     UNKNOWN_KEY(404, "The API key does not exist"),
+    UNKNOWN_BREACH(404, "No running process keeps this breach"),
     USER_EXISTS(409, "The name is taken"),
     LAST_OPERATOR(409, "The last operator cannot be disabled"),
     CONFLICT(409, "Another request changed the data first. Read the data again, then retry"),

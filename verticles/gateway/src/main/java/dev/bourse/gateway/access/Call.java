@@ -52,6 +52,15 @@ public enum Call {
     CONFIGURATION_HISTORY("configurationHistory", READ, OPERATOR, AUDITOR),
     CHANGE_CONFIGURATION("changeConfiguration", OPERATE, OPERATOR),
 
+    SYSTEM("system", READ, OPERATOR, AUDITOR),
+    QUEUES("queues", READ, OPERATOR, AUDITOR),
+    LATENCY("latency", READ, TRADER, OPERATOR, AUDITOR),
+    BURSTS("bursts", READ, OPERATOR, AUDITOR),
+    BREACHES("breaches", READ, OPERATOR, AUDITOR),
+    BREACH("breach", READ, OPERATOR, AUDITOR),
+    KILLS("kills", READ, OPERATOR, AUDITOR),
+    KILL_PROCESS("killProcess", OPERATE, OPERATOR),
+
     PLACE_ORDER("placeOrder", TRADE, TRADER),
     REPLACE_ORDER("replaceOrder", TRADE, TRADER),
     CANCEL_ORDER("cancelOrder", TRADE, TRADER),

@@ -26,8 +26,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records calls in the audit log: all calls of operators, and calls of any user that concern credentials. An operator's
- * call is on disk before it is executed, and is rejected if it cannot be recorded. Runs on the gateway's context.
+ * Records calls in the audit log: all calls of operators except monitoring, and calls of any user that concern
+ * credentials. An operator's call is on disk before it is executed, and is rejected if it cannot be recorded. Runs on
+ * the gateway's context.
  */
 public final class Audit {
     private static final Pattern SECRET = Pattern.compile("(?i)password|secret|token|signature|content");
@@ -46,6 +47,10 @@ public final class Audit {
             .toList();
     /** Calls that concern only the look of the caller's own page. */
     private static final Set<Call> PERSONAL = EnumSet.range(Call.PREFERENCES, Call.DELETE_PREFERENCE);
+
+    /** A console repeats these calls each second. They read no data of users. */
+    private static final Set<Call> MONITORING =
+            EnumSet.of(Call.SYSTEM, Call.QUEUES, Call.LATENCY, Call.BURSTS, Call.BREACHES, Call.BREACH, Call.KILLS);
 
     private final AuditLog log;
     private final ChangedValues values;
@@ -145,7 +150,7 @@ public final class Audit {
     private static boolean isRecorded(Call call, Role role) {
         // The refresh of a session is no new information.
         return (call.scope() == Scope.CREDENTIALS && call != Call.REFRESH)
-                || (role == Role.OPERATOR && !call.allows(Role.PUBLIC));
+                || (role == Role.OPERATOR && !call.allows(Role.PUBLIC) && !MONITORING.contains(call));
     }
 
     private AuditEntry entry(Call call, Request request) {
