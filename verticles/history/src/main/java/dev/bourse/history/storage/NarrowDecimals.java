@@ -4,7 +4,6 @@ import dev.bourse.history.table.HistorySql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -34,10 +33,10 @@ final class NarrowDecimals {
     static Path of(Statement statement, Path file, Path types, String format) throws SQLException, IOException {
         String from = " FROM read_parquet(" + HistorySql.quoted(file.toString()) + ", hive_partitioning=false)";
         List<String> casts = new ArrayList<>();
-        if (isTrue(statement, "SELECT count(*) >= " + MIN_ROWS + from)) {
+        if (Answers.isTrue(statement, "SELECT count(*) >= " + MIN_ROWS + from)) {
             for (String column : decimals(statement, from)) {
                 String back = "cast_to_type(TRY_CAST(%1$s AS %2$s), %1$s)".formatted(column, NARROW);
-                if (isTrue(
+                if (Answers.isTrue(
                         statement,
                         "SELECT NOT EXISTS (" + from + " WHERE TRY(" + back + ") IS DISTINCT FROM " + column + ")")) {
                     casts.add(column + "::" + NARROW + " AS " + column);
@@ -58,19 +57,7 @@ final class NarrowDecimals {
     }
 
     private static List<String> decimals(Statement statement, String from) throws SQLException {
-        List<String> names = new ArrayList<>();
-        try (ResultSet columns = statement.executeQuery(
-                "SELECT column_name FROM (DESCRIBE" + from + ") WHERE column_type LIKE 'DECIMAL%'")) {
-            while (columns.next()) {
-                names.add(columns.getString(1));
-            }
-        }
-        return names;
-    }
-
-    static boolean isTrue(Statement statement, String query) throws SQLException {
-        try (ResultSet answer = statement.executeQuery(query)) {
-            return answer.next() && answer.getBoolean(1);
-        }
+        return Answers.texts(
+                statement, "SELECT column_name FROM (DESCRIBE" + from + ") WHERE column_type LIKE 'DECIMAL%'");
     }
 }

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.LocalDate;
@@ -117,7 +116,7 @@ public final class ParquetFiles {
     }
 
     private static boolean exists(Statement statement, String rows) throws SQLException {
-        return NarrowDecimals.isTrue(statement, "SELECT EXISTS (" + rows + ")");
+        return Answers.isTrue(statement, "SELECT EXISTS (" + rows + ")");
     }
 
     /** From now on, all files of the table are read with the types of these rows. */
@@ -134,13 +133,7 @@ public final class ParquetFiles {
         statement.execute(
                 "CREATE TABLE cancelled AS SELECT DISTINCT day, symbol, date_trunc('minute', time) AS minute FROM ("
                         + ticks + ") WHERE kind = 'cancel'");
-        List<String> days = new ArrayList<>();
-        try (ResultSet found = statement.executeQuery("SELECT DISTINCT day::VARCHAR FROM cancelled")) {
-            while (found.next()) {
-                days.add(found.getString(1));
-            }
-        }
-
+        List<String> days = days(statement, "FROM cancelled");
         StringBuilder all = new StringBuilder(ticks);
         for (String day : days) {
             for (Segments file : before(segment, HistorySql.BARS, day)) {
@@ -187,25 +180,38 @@ public final class ParquetFiles {
         return file;
     }
 
-    /** Writes one file for each day of the rows. Returns their paths. */
+    /** Writes a file for each day of the rows, and returns their paths. */
     private List<String> write(Statement statement, String rows, String table, Segments segments)
             throws IOException, SQLException {
-        Path staging = history.staging();
-        delete(staging);
-        PrivateFiles.folder(staging);
-        // Otherwise, days are written in parts if there are more than 100.
-        statement.execute("SET partitioned_write_max_open_files = 100000");
-        statement.execute("COPY (" + rows + ") TO " + HistorySql.quoted(staging.toString()) + " " + format(table)
-                + ", PARTITION_BY (day), OVERWRITE_OR_IGNORE)");
+        Path all = stage(statement, table, rows);
+        String staged =
+                "SELECT time::DATE AS day, * FROM read_parquet(" + DuckDb.file(all) + ", hive_partitioning=false)";
+        List<String> days = days(statement, staged);
         List<String> written = new ArrayList<>();
-        for (Path day : children(staging)) {
-            for (Path file : children(day)) {
-                written.add(publish(statement, file, table, day.getFileName().toString(), segments)
-                        .toString());
+        // Nearly all journals are of one day, and a division by days takes half as long again.
+        if (days.size() == 1) {
+            written.add(publish(statement, all, table, HistoryFiles.dayFolder(days.getFirst()), segments)
+                    .toString());
+        } else if (!days.isEmpty()) {
+            Path divided = history.staging().resolve("days");
+            // Otherwise, days are written in parts if there are more than 100.
+            statement.execute("SET partitioned_write_max_open_files = 100000");
+            statement.execute("COPY (" + staged + ") TO " + HistorySql.quoted(divided.toString()) + " " + format(table)
+                    + ", PARTITION_BY (day))");
+            for (Path day : children(divided)) {
+                for (Path file : children(day)) {
+                    written.add(
+                            publish(statement, file, table, day.getFileName().toString(), segments)
+                                    .toString());
+                }
             }
         }
-        delete(staging);
+        delete(history.staging());
         return written;
+    }
+
+    private static List<String> days(Statement statement, String rows) throws SQLException {
+        return Answers.texts(statement, "SELECT day::VARCHAR FROM (" + rows + ") GROUP BY day");
     }
 
     private Path publish(Statement statement, Path written, String table, String dayFolder, Segments segments)
