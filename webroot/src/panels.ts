@@ -21,6 +21,17 @@ export const PANELS: readonly PanelType[] = [
   },
 
   // Order books
+  { id: 'book', title: 'Order book', group: 'Market', linked: true, load: () => import('./book/book-panel.ts') },
+  {
+    id: 'ladder',
+    title: 'Ladder',
+    group: 'Market',
+    linked: true,
+    key: 'l',
+    load: () => import('./ladder/ladder-panel.ts'),
+  },
+  { id: 'trades', title: 'Time and sales', group: 'Market', linked: true, load: () => import('./tape/tape-panel.ts') },
+  { id: 'depth', title: 'Depth', group: 'Market', linked: true, load: () => import('./depth/depth-panel.ts') },
 
   // Charts and signals
 

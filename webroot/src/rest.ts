@@ -1,4 +1,4 @@
-import { Bourse, pathOf, type Trade } from '../../clients/typescript/src/bourse.ts';
+import { Bourse, pathOf } from '../../clients/typescript/src/bourse.ts';
 import type { BarTuple, IndicatorPart, Period, SignalPart } from './frame/wire.ts';
 import { decimalsOf, parseDecimal } from './format/number.ts';
 
@@ -122,26 +122,6 @@ export async function fetchNews(symbol: string, limit: number, abort: AbortSigna
   const path = pathOf('v1/analysis/news', { symbol, limit });
   const { items } = await server.call<{ items: readonly NewsItem[] }>('GET', path, undefined, { signal: abort });
   return items.map((item) => ({ ...item, time: millis(item.time) }));
-}
-
-export interface VenueBook {
-  readonly venue: string;
-  readonly bids: readonly { readonly price: string; readonly quantity: string }[];
-  readonly asks: VenueBook['bids'];
-}
-
-/** Returns the order book at another venue, if a feed has it. */
-export async function fetchVenueBook(symbol: string, depth: number): Promise<VenueBook | undefined> {
-  const path = pathOf(`v1/analysis/books/${encodeURIComponent(symbol)}`, { depth });
-  return (
-    await server.call<{ books: readonly VenueBook[] }>('GET', path, undefined, { signal: AbortSignal.timeout(5_000) })
-  ).books[0];
-}
-
-/** Returns the newest trades of the exchange, oldest first. */
-export async function fetchTrades(symbol: string, limit: number): Promise<readonly Trade[]> {
-  const path = pathOf('v1/marketdata/trades', { symbol, limit });
-  return (await server.call<{ trades: readonly Trade[] }>('GET', path)).trades;
 }
 
 export function asSignalPart(signal: RestSignal): SignalPart {

@@ -30,6 +30,7 @@ export function marketPrice(symbol: string): string | undefined {
     : decimalText(market.last, market.scale.price);
 }
 
+session.watch(() => markets.setUser(session.state === 'in' ? () => bourse.session.token() : undefined));
 poll(REFRESH_EVERY, () => (document.hidden ? undefined : account.refresh()), new AbortController().signal);
 account.events.on(({ event, order }) => {
   const end = describeEnd(event, order);

@@ -32,6 +32,11 @@ export interface MarketSource {
   requestHash(symbol: string): Promise<unknown>;
 }
 
+interface AnalysedTrades {
+  /** Newest first. */
+  readonly ticks: readonly Omit<ReportedTrade, 'id'>[];
+}
+
 const TIMEOUT = 5_000;
 const VENUE_DEPTH = 20;
 
@@ -42,12 +47,20 @@ export function sourceOf(server: Bourse): MarketSource {
     stream: (listener) => server.marketStream(listener),
     trades: async (symbol, limit) =>
       (await call<{ trades: Trade[] }>(pathOf('v1/marketdata/trades', { symbol, limit }))).trades,
-    ticks: async (symbol) =>
-      (await call<{ ticks: ReportedTrade[] }>(`v1/analysis/states/${encodeURIComponent(symbol)}`)).ticks,
+    ticks: async (symbol) => numbered(await call<AnalysedTrades>(`v1/analysis/states/${encodeURIComponent(symbol)}`)),
     venueBook: async (symbol) => {
       const path = pathOf(`v1/analysis/books/${encodeURIComponent(symbol)}`, { depth: VENUE_DEPTH });
       return (await call<{ books: VenueBook[] }>(path)).books[0];
     },
     requestHash: (symbol) => call(`v1/instruments/${encodeURIComponent(symbol)}/bookHash`, 'POST'),
   };
+}
+
+/** The analysis has no ids of trades. The time and the place among the trades of that time serve as one. */
+function numbered({ ticks }: AnalysedTrades): readonly ReportedTrade[] {
+  const oldestFirst = [...ticks].reverse();
+  return oldestFirst.map((tick, index) => {
+    const place = index - oldestFirst.findIndex(({ time }) => time === tick.time);
+    return { ...tick, id: `${tick.time}-${place}` };
+  });
 }

@@ -3,13 +3,13 @@ import type { InstrumentMarket, MarketListener, MarketState, Print } from './ins
 import { MarketRecord, TRADES_KEPT } from './market-record.ts';
 import type { MarketSource } from './market-source.ts';
 
-export const PUBLIC_DEPTH = 5;
+const PUBLIC_DEPTH = 5;
 const FULL_DEPTH = 50;
 
 /* Times in milliseconds. */
 const TURN = 500;
 const NOTICE = 3_000;
-const HASH_INTERVAL = 3_000;
+const HASH_INTERVAL = 2_000;
 const TOKEN_INTERVAL = 15_000;
 
 interface Watched {

@@ -1,4 +1,4 @@
-import { formatScaled, parseDecimal } from '../format/number.ts';
+import { formatCompact, formatScaled, parseDecimal, withoutPadding } from '../format/number.ts';
 
 /** Converts a scaled integer to a decimal text of the API. */
 export function decimalText(units: number, decimals: number): string {
@@ -8,4 +8,10 @@ export function decimalText(units: number, decimals: number): string {
 /** Converts a decimal text of the API to a scaled integer. A number with too many digits is rounded. */
 export function unitsOf(text: string, decimals: number): number {
   return parseDecimal(text, decimals) ?? Math.round(Number(`${text}e${decimals}`));
+}
+
+/** Formats a size for a narrow column: exactly if it has at most `room` characters, and else as `1.20M`. */
+export function sizeText(units: number, decimals: number, room = 10): string {
+  const exact = withoutPadding(formatScaled(units, decimals));
+  return exact.length <= room ? exact : formatCompact(units, decimals);
 }

@@ -1,112 +1,75 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { Ladder } from '../../src/book/ladder.ts';
-import { Tape } from '../../src/book/tape.ts';
-import type { BookMessage, Trade } from '../../../clients/typescript/src/bourse.ts';
-import type { Level } from '../../src/book/wire.ts';
+import type { Order } from '../../../clients/typescript/src/bourse.ts';
+import { curveOf, levelNear, type DepthCurve } from '../../src/depth/depth-curve.ts';
+import { changeOf, marksOf } from '../../src/ladder/own-orders.ts';
+import { PriceAxis } from '../../src/ladder/price-axis.ts';
+import type { Level, Print } from '../../src/market/instrument-market.ts';
+import { Tape } from '../../src/tape/tape.ts';
 
-/** Returns a level as text, for an instrument with two decimals in its prices. */
-function text([price, size, orders]: Level): readonly [string, string, number] {
-  return [(price / 100).toFixed(2), String(size), orders];
-}
+const SCALE = { price: 2, size: 0 };
+const levels = (...prices: number[]): Level[] => prices.map((price) => [price, 10, 1]);
 
-function message(sequence: number, bids: readonly Level[], asks: readonly Level[], previous?: number): BookMessage {
-  const sides = { bids: bids.map(text), asks: asks.map(text) };
-  return { symbol: 'AAA', depth: 5, sequence, time: 0, phase: 'continuous', ...sides, ...(previous && { previous }) };
-}
-
-const BIDS: readonly Level[] = [
-  [1_000, 50, 2],
-  [999, 70, 1],
-];
-const ASKS: readonly Level[] = [
-  [1_002, 30, 1],
-  [1_005, 90, 3],
-];
-
-function ladder(): Ladder {
-  const made = new Ladder();
-  made.apply(message(10, BIDS, ASKS));
-  return made;
-}
-
-describe('the order book', () => {
-  it('is replaced by a whole book', () => {
-    const book = ladder();
-    assert.equal(book.apply(message(20, [[900, 1, 1]], [])), true);
-    assert.deepEqual([book.sequence, book.bids, book.asks, book.scale], [20, [[900, 1, 1]], [], { price: 2, size: 0 }]);
+describe('the price axis', () => {
+  it('has the spread in its middle, or else the last price', () => {
+    const book = { bids: levels(98), asks: levels(102), tick: 1, last: 90 };
+    assert.equal(PriceAxis.around(book, 11, 0)?.priceOf(5), 100);
+    assert.equal(PriceAxis.around({ ...book, bids: [], asks: [] }, 11, 0)?.priceOf(5), 90);
   });
 
-  it('inserts new levels, replaces changed ones, and removes those with size 0', () => {
-    const book = ladder();
-    const bids: Level[] = [
-      [1_001, 5, 1],
-      [1_000, 0, 0],
-      [999, 60, 2],
-      [990, 1, 1],
-    ];
-    const asks: Level[] = [
-      [1_003, 8, 1],
-      [1_005, 0, 0],
-    ];
-    assert.equal(book.apply(message(11, bids, asks, 10)), true);
-    assert.deepEqual(book.bids, [bids[0], bids[2], bids[3]]);
-    assert.deepEqual(book.asks, [ASKS[0], asks[0]]);
-    assert.equal(book.sequence, 11);
+  it('takes the usual gap between levels as its step, unless the user chooses one', () => {
+    const book = { bids: levels(95, 90, 89, 80), asks: levels(105, 110, 115, 120), tick: 1, last: 100 };
+    assert.deepEqual([PriceAxis.around(book, 11, 0)?.step, PriceAxis.around(book, 11, 2)?.step], [5, 2]);
   });
 
-  it('rejects a change if one before it is missing', () => {
-    const book = ladder();
-    assert.equal(book.apply(message(12, [[1_001, 5, 1]], [], 9)), false);
-    assert.deepEqual([book.sequence, book.bids.length], [10, 2]);
-  });
-
-  it('keeps its scale after a change without levels', () => {
-    const book = ladder();
-    book.apply({ ...message(11, [], [], 10), phase: 'halted' });
-    assert.deepEqual([book.phase, book.scale, book.bids], ['halted', { price: 2, size: 0 }, BIDS]);
-  });
-
-  it('has a spread if both sides have levels', () => {
-    const book = ladder();
-    assert.deepEqual([book.spread, book.relativeSpread?.toFixed(6), book.largest], [2, '0.001998', 90]);
-    const gone = ASKS.map(([price]): Level => [price, 0, 0]);
-    book.apply(message(11, [], gone, 10));
-    assert.deepEqual([book.spread, book.relativeSpread, book.largest], [undefined, undefined, 70]);
-  });
-
-  it('is equal to the whole book after any changes', () => {
-    let seed = 7;
-    const random = (most: number): number => (seed = (seed * 48_271) % 2_147_483_647) % most;
-    const side = (isBid: boolean): Level[] =>
-      Array.from({ length: 60 }, (_, place): Level => [place + 1, 1 + random(3), 1])
-        .filter(() => random(3) === 0)
-        .sort((left, right) => (isBid ? right[0] - left[0] : left[0] - right[0]));
-    const difference = (from: readonly Level[], to: readonly Level[], isBid: boolean): Level[] =>
-      [
-        ...to.filter((level) => !from.some((old) => String(old) === String(level))),
-        ...from.filter(([price]) => !to.some((level) => level[0] === price)).map(([price]): Level => [price, 0, 0]),
-      ].sort((left, right) => (isBid ? right[0] - left[0] : left[0] - right[0]));
-    const book = ladder();
-    for (let number = 11; number < 200; number++) {
-      const [bids, asks] = [side(true), side(false)];
-      const change = [difference(book.bids, bids, true), difference(book.asks, asks, false)] as const;
-      assert.equal(book.apply(message(number, ...change, number - 1)), true);
-      assert.deepEqual([book.bids, book.asks], [bids, asks]);
-    }
+  it('never shows a size at a better price than it has', () => {
+    const axis = new PriceAxis(110, 5);
+    assert.deepEqual(Object.fromEntries(axis.sizes(levels(99, 95, 94), 'buy', false)), { 3: 20, 4: 10 });
+    assert.deepEqual(Object.fromEntries(axis.sizes(levels(101, 105, 106), 'sell', true)), { 1: 20, 0: 30 });
   });
 });
 
-describe('the tape', () => {
-  const trade = (id: string, time: number): Trade => ({ id, time, price: '1.00', quantity: '5', aggressor: 'buy' });
+describe('an own order that is moved to 9.50', () => {
+  const moved = (fields: Partial<Order>): unknown =>
+    marksOf([{ remainingQuantity: '5', ...fields } as Order], SCALE).map((mark) => changeOf(mark, 950, SCALE));
+  const stop = { orderType: 'stop-limit', stopPrice: '9.00', price: '8.90' } as const;
 
-  it('has the newest trades first, without duplicates', () => {
-    const tape = new Tape(3);
-    assert.equal(tape.add([trade('8', 1), trade('9', 1)]), 2);
-    assert.equal(tape.add([trade('9', 1), trade('10', 1), trade('11', 2)]), 2);
-    assert.deepEqual(
-      tape.all().map(({ id }) => id),
-      ['11', '10', '9'],
-    );
+  it('keeps the distance between its stop and its limit', () => {
+    assert.deepEqual(moved(stop), [{ stopPrice: '9.50', price: '9.40' }]);
+  });
+
+  it('has only a limit after its stop was reached', () => {
+    assert.deepEqual(moved({ ...stop, triggered: true }), [{ price: '9.50' }]);
+  });
+
+  it('changes one leg of a one-cancels-other order', () => {
+    assert.deepEqual(moved({ ...stop, orderType: 'oco', price: '11.00' }), [{ price: '9.50' }, { stopPrice: '9.50' }]);
+  });
+});
+
+describe('the depth curve', () => {
+  const curve = curveOf(levels(99, 98, 1), levels(101, 102), 1) as DepthCurve;
+
+  it('leaves out an order that is far from all others', () => {
+    assert.deepEqual([curve.low, curve.high, curve.most], [93, 107, 20]);
+  });
+
+  it('steps from level to level across the spread, up to the last one', () => {
+    assert.deepEqual([levelNear(curve, 99, 1)?.[0], levelNear(curve, 102, 1)?.[0]], [101, 102]);
+  });
+});
+
+describe('time and sales', () => {
+  const prints = (...sizes: number[]): Print[] =>
+    sizes.map((size) => ({ id: '', time: 0, price: 1, size, aggressor: 'buy' }));
+
+  it('stands still after scrolling, until the instrument changes', () => {
+    const tape = new Tape();
+    tape.update({ symbol: 'A', scale: SCALE, trades: prints(3, 2, 1) }, []);
+    tape.scroll(5);
+    tape.update({ symbol: 'A', scale: SCALE, trades: prints(4, 3, 2, 1) }, prints(4));
+    assert.deepEqual([tape.page(2), tape.waiting], [prints(2, 1), 1]);
+    tape.update({ symbol: 'B', scale: SCALE, trades: prints(9) }, []);
+    assert.deepEqual([tape.page(2), tape.isPaused], [prints(9), false]);
   });
 });

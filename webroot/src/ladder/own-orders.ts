@@ -1,0 +1,34 @@
+import type { Order, OrderChange } from '../../../clients/typescript/src/bourse.ts';
+import type { Scale } from '../market/instrument-market.ts';
+import { decimalText, unitsOf } from '../market/scaled.ts';
+
+/** A price at which an own order waits, scaled. A one-cancels-other order has two. */
+export interface Mark {
+  readonly order: Order;
+  readonly isStop: boolean;
+  readonly price: number;
+  readonly size: number;
+}
+
+export function marksOf(orders: readonly Order[], scale: Scale): readonly Mark[] {
+  return orders.flatMap((order) => {
+    const size = unitsOf(order.remainingQuantity, scale.size);
+    const mark = (text: string | undefined, isStop: boolean): Mark[] =>
+      text === undefined ? [] : [{ order, isStop, price: unitsOf(text, scale.price), size }];
+    const stop = order.triggered ? undefined : order.stopPrice;
+    const rests = stop === undefined || order.orderType === 'oco';
+    return [...mark(rests ? order.price : undefined, false), ...mark(stop, true)];
+  });
+}
+
+/** Returns the change that moves a mark to a price. The limit of a stop order keeps its distance. */
+export function changeOf({ order, isStop, price }: Mark, target: number, scale: Scale): OrderChange {
+  const text = decimalText(target, scale.price);
+  if (!isStop) {
+    return { price: text };
+  }
+  if (order.price === undefined || order.orderType === 'oco') {
+    return { stopPrice: text };
+  }
+  return { stopPrice: text, price: decimalText(unitsOf(order.price, scale.price) + target - price, scale.price) };
+}

@@ -1,0 +1,87 @@
+import { html, render } from 'lit';
+import { formatBrief } from '../format/number.ts';
+import { formatClock } from '../format/time.ts';
+import { icon } from '../kit/controls.ts';
+import type { Print, Scale } from '../market/instrument-market.ts';
+import { followMarket } from '../market/market-panel.ts';
+import { PriceGrid, type Cell } from '../market/price-grid.ts';
+import { decimalText, sizeText } from '../market/scaled.ts';
+import { make } from '../shell/dom.ts';
+import type { Panel } from '../workspace/panel.ts';
+import { Tape } from './tape.ts';
+import './tape.css';
+
+const SIDES = {
+  buy: { word: 'Buy', tone: 'up', bar: 'bid-bar' },
+  sell: { word: 'Sell', tone: 'down', bar: 'ask-bar' },
+  auction: { word: 'Auct.', tone: 'warn', bar: '' },
+  unknown: { word: '–', tone: '', bar: '' },
+};
+
+/** Time and sales: the newest trades with the side that caused them. */
+export function mount(panel: Panel): void {
+  const tape = new Tape();
+  const minimum = panel.setting('minimum', '');
+  const toolbar = make('div', 'toolbar tape-tools');
+  let shown: readonly Print[] = [];
+  const grid = new PriceGrid(panel, {
+    label: 'Time and sales',
+    className: 'tape-grid',
+    columns: ['Time', 'Price', 'Size', 'Side'],
+    rows: (count) => {
+      render(tools(), toolbar);
+      shown = tape.page(count);
+      const most = Math.max(1, ...shown.map(({ size }) => size));
+      return shown.map((print) => cellsOf(print, tape.scale, most));
+    },
+    activate: ({ row }) => shown[row] && panel.pick({ price: decimalText(shown[row].price, tape.scale.price) }),
+    scroll: (rows) => tape.scroll(rows),
+  });
+  const toggle = (): void => {
+    if (tape.isPaused) {
+      tape.resume();
+    } else {
+      tape.pause();
+    }
+    grid.invalidate();
+  };
+  const tools = (): unknown =>
+    html` <input
+        type="number"
+        min="0"
+        step="any"
+        aria-label="Minimum size"
+        placeholder="Min. size"
+        value=${minimum.value}
+        @input=${(event: Event) => minimum.set((event.target as HTMLInputElement).value)}
+      />
+      <span class="gap quiet number">${tape.waiting > 0 ? `${tape.waiting} new` : ''}</span>
+      <button type="button" class="button ghost" aria-pressed=${tape.isPaused} @click=${toggle}>
+        ${icon('pause')} Pause
+      </button>`;
+
+  panel.root.append(toolbar, grid.element);
+  panel.hotkey({ key: 'Space', label: 'Pause or resume', run: toggle });
+  minimum.watch((text) => {
+    tape.minimum = Number(text);
+    grid.invalidate();
+  }, panel.closed);
+  followMarket(
+    panel,
+    (market, fresh) => {
+      tape.update(market, fresh);
+      grid.invalidate();
+    },
+    ({ symbol, trades }) => (trades.length === 0 ? `${symbol} has no trades yet.` : undefined),
+  );
+}
+
+function cellsOf({ time, price, size, aggressor }: Print, scale: Scale, most: number): readonly Cell[] {
+  const { word, tone, bar } = SIDES[aggressor ?? 'unknown'];
+  return [
+    [formatClock(time), 'quiet'],
+    [formatBrief(price, scale.price), tone],
+    [sizeText(size, scale.size), bar, size / most],
+    [word, tone],
+  ];
+}

@@ -1,0 +1,171 @@
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import type { Locator, Page } from 'playwright-core';
+import { clipped, expect, newStock, newTrader, open, violations } from './harness/index.ts';
+
+const PANELS = ['book', 'ladder', 'trades', 'depth'];
+const STREAM = /marketdata\/stream/;
+const [BUYS, BID, PRICE, ASK, SELLS] = [0, 1, 2, 3, 4];
+
+const panel = (page: Page, id: string): Locator => page.locator(`[data-panel=${id}]`);
+const rows = (page: Page, id: string): Locator => panel(page, id).locator('[role=row]', { hasText: /\d/ });
+const cell = (page: Page, price: string, column: number): Locator =>
+  rows(page, 'ladder')
+    .filter({ has: page.getByText(price, { exact: true }) })
+    .locator('[role=gridcell]')
+    .nth(column);
+
+async function allShow(page: Page, status: string | RegExp): Promise<void> {
+  for (const id of PANELS) {
+    await expect(panel(page, id)).toHaveAttribute('data-status', status);
+  }
+}
+
+/** Returns a function that waits until all panels have shown a state, however briefly. */
+async function recordStates(page: Page): Promise<(status: string) => Promise<void>> {
+  const seen = await page.evaluateHandle(() => {
+    const all: string[] = [];
+    const note = ({ dataset }: HTMLElement): number => all.push(`${dataset['panel']} ${dataset['status']}`);
+    const observer = new MutationObserver((changes) => changes.forEach(({ target }) => note(target as HTMLElement)));
+    observer.observe(document.body, { subtree: true, attributeFilter: ['data-status'] });
+    return all;
+  });
+  return (status) =>
+    expect.poll(() => seen.jsonValue()).toEqual(expect.arrayContaining(PANELS.map((id) => `${id} ${status}`)));
+}
+
+describe('the panels of the order book', () => {
+  it('open onto a deep, trading market whose book matches the core, with an invented past on request', async () => {
+    const { page, network } = await open({ path: `?panels=${PANELS}#AERO01` });
+
+    await expect(panel(page, 'book').locator('.bid-bar').nth(9)).toBeVisible();
+    await expect(panel(page, 'book').locator('.ask-bar').nth(9)).toBeVisible();
+    await expect(rows(page, 'trades').first()).toContainText(/Buy|Sell/);
+    await expect(panel(page, 'book')).toContainText(/Matches the core · [0-9a-f]{8}/);
+
+    const invented = async (query: string): Promise<number> => {
+      const answer = await fetch(new URL(`v1/analysis/candles/AERO01?period=1d&limit=50${query}`, network.url));
+      const { candles = [] } = (await answer.json()) as { candles?: { simulated?: boolean }[] };
+      return candles.filter(({ simulated }) => simulated).length;
+    };
+    await expect.poll(() => invented('&simulated=true')).toBeGreaterThan(40);
+    assert.equal(await invented(''), 0);
+  });
+
+  it('show levels, trades and phases, and repair a corrupted book', async () => {
+    const stock = await newStock({ traded: false });
+    const { page, network } = await open({ path: `?panels=${PANELS}#${stock.symbol}` });
+    const book = panel(page, 'book');
+    await allShow(page, 'empty');
+
+    await stock.trade('100.00', 5, 'sell');
+    await stock.trade('100.01', 300);
+    await Promise.all([stock.bid('99.98', 20), stock.bid('99.97', 30), stock.offer('100.03', 40)]);
+    await expect(rows(page, 'book').locator('> *')).toHaveText(
+      ['100.03|40|40', '100.01|Spread 0.05|0.05%', '99.98|20|20', '99.97|30|50'].flatMap((row) => row.split('|')),
+    );
+    await expect(page.locator('.ladder-last')).toHaveText('100.01');
+    await expect(rows(page, 'trades')).toHaveText([/100\.01300Buy/, /100\.005Sell/]);
+    await panel(page, 'depth').getByRole('img').press('ArrowLeft');
+    await page.keyboard.press('ArrowLeft');
+    await expect(panel(page, 'depth')).toContainText('Bids 50 down to 99.97');
+    assert.deepEqual([await violations(page), await clipped(page)], [[], []]);
+
+    await page.getByLabel('Minimum size').fill('100');
+    await panel(page, 'trades').getByRole('grid').press('Space');
+    await stock.trade('100.02', 200);
+    await expect(panel(page, 'trades')).toContainText('1 new');
+    await expect(rows(page, 'trades')).toHaveText([/300Buy/]);
+    await page.keyboard.press('Space');
+    await expect(rows(page, 'trades')).toHaveText([/200Buy/, /300Buy/]);
+
+    network.rewrite(STREAM, (text) => text.replace('["99.96","777"', '["99.96","778"'));
+    await stock.bid('99.96', 777);
+    await expect(book).toContainText('Differed from the core');
+    network.restore();
+    await expect(book).toContainText(/Matches the core · \d+ repaired/);
+    await expect(cell(page, '99.96', BID)).toHaveText('777');
+
+    await stock.phase('closing-auction');
+    await stock.bid('100.03', 15);
+    await allShow(page, 'auction');
+    await expect(book).toContainText('Closing auction: 15 at 100.03');
+    await stock.phase('halted');
+    await allShow(page, 'halted');
+  });
+
+  it('show the state of the connection, and say if an instrument has no book', async () => {
+    const { page, network } = await open({
+      path: `?panels=${PANELS}#AERO01`,
+      prepare: ({ network }) => network.freeze(STREAM),
+    });
+    await allShow(page, /loading|disconnected/);
+    const haveShown = await recordStates(page);
+    network.restore();
+    await allShow(page, 'ready');
+
+    network.disconnect(STREAM);
+    await allShow(page, 'disconnected');
+    network.restore();
+    await haveShown('reconnected');
+
+    network.rewrite(STREAM, (text) =>
+      text.replace(/"previous":\d+/, '"previous":1').replace('"tickSize"', '"conflated":3,$&'),
+    );
+    await haveShown('stale');
+    await haveShown('conflated');
+    network.restore();
+
+    await page.evaluate(() => (location.hash = encodeURIComponent('^INDEX')));
+    await expect(panel(page, 'book')).toContainText('No order book is available for ^INDEX');
+    await expect(rows(page, 'trades').first()).toBeVisible();
+  });
+});
+
+describe('the ladder', () => {
+  it('places, moves and cancels orders by pointer and by keyboard, on an axis that stands still', async () => {
+    const [stock, user] = await Promise.all([newStock(), newTrader()]);
+    await stock.give(user, 500);
+    const { page } = await open({ path: `?panels=ladder#${stock.symbol}`, user });
+    const grid = page.getByRole('grid');
+    const top = rows(page, 'ladder').first().locator('> *').nth(PRICE);
+    const hasOrders = (...expected: string[]): Promise<void> =>
+      expect
+        .poll(async () => (await user.api.orders()).map(({ side, quantity, price }) => `${side} ${quantity} ${price}`))
+        .toEqual(expected);
+    const press = async (...keys: string[]): Promise<void> => {
+      for (const key of keys) {
+        await grid.press(key);
+      }
+    };
+    const dialog = page.getByRole('dialog');
+    const highest = await top.innerText();
+
+    await cell(page, '99.95', BID).click();
+    await dialog.getByRole('button', { name: 'Buy' }).click();
+    await expect(cell(page, '99.95', BUYS)).toHaveText('10');
+
+    await page.getByLabel('One-click').check();
+    await cell(page, '99.95', BUYS).dragTo(cell(page, '99.92', BUYS));
+    await expect(cell(page, '99.92', BUYS)).toHaveText('10');
+    await hasOrders('buy 10 99.92');
+    await cell(page, '99.92', BUYS).click();
+    await hasOrders();
+
+    await cell(page, '100.02', PRICE).click();
+    await press('3', 'ArrowUp', 'ArrowRight', 'Enter');
+    await expect(cell(page, '100.03', SELLS)).toHaveText('100');
+    await press('Shift+ArrowDown', 'Escape', 'ArrowUp', 'Shift+ArrowUp', 'Shift+ArrowUp', 'Enter');
+    await expect(cell(page, '100.03', SELLS)).toHaveText('');
+    await hasOrders('sell 100 100.05');
+    await stock.offer('100.07', 11);
+    await page.getByLabel('Cumulative').check();
+    await expect(cell(page, '100.07', ASK)).toHaveText('111');
+    await press('Delete');
+    await hasOrders();
+
+    await expect(top).toHaveText(highest);
+    await press('Space');
+    await expect(top).not.toHaveText(highest);
+  });
+});
