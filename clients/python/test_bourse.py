@@ -34,6 +34,14 @@ class BourseTest(unittest.TestCase):
         self.assertEqual([first["id"]], [order["id"] for order in self.trader.orders()])
         self.assertEqual("7", self.trader.cancel("client:twice")["cancelledQuantity"])
 
+    def test_a_dry_run_a_batch_and_the_dead_mans_switch(self):
+        order = {"symbol": SYMBOL, "side": "buy", "price": "1.00", "amount": "5.50", "clientOrderId": "batch"}
+        self.assertEqual("5", self.trader.preview(**order)["quantity"])
+        results = self.trader.batch({"place": order}, {"cancel": {"id": "client:batch"}})
+        self.assertEqual([201, 200], [result["status"] for result in results])
+        self.assertIn("cancelTime", self.trader.cancel_after(3600))
+        self.assertNotIn("cancelTime", self.trader.cancel_after(0))
+
     def test_the_events_of_an_order_come_in_order_and_from_any_sequence_on(self):
         order = self.trader.buy(SYMBOL, 1)
         own = self._events_of(order["id"], 2)

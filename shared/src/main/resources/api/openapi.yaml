@@ -474,6 +474,8 @@ paths:
         expireTime. With ioc, the order trades at once and the rest is cancelled. With fok, it trades completely at once or is rejected.
         fok-budget is fok for limit orders with funds in place of a price: a buy costs at most the funds, and a sell yields at least the
         funds. To repeat a request safely, send a clientOrderId. The exchange then places the order only once.
+        An order needs a quantity or an amount. An oco order rests at its price, and becomes a stop order at its stopPrice. docs/orders.md
+        explains oco, trailing stop and bracket orders.
       x-roles: [trader]
       requestBody:
         required: true
@@ -491,6 +493,26 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OrderAnswer'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/order/preview:
+    post:
+      operationId: previewOrder
+      summary: Preview an order
+      description: >-
+        Roles: trader. A dry run: the exchange checks the order and calculates its trades, but changes nothing. Hidden quantity of iceberg
+        orders is not counted, so the real order can get better prices.
+      x-roles: [trader]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewOrder'}
+      responses:
+        '200':
+          description: The verdict, also if the order would be rejected
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OrderPreview'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/order/{id}:
     get:
@@ -576,6 +598,45 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Cancelled'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/orders/batch:
+    post:
+      operationId: orderBatch
+      summary: Place, change and cancel several orders
+      description: >-
+        Roles: trader. The exchange executes the commands in order, with no other command in between. A rejected command does not stop the
+        others. Each command counts for the rate limit.
+      x-roles: [trader]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OrderBatch'}
+      responses:
+        '200':
+          description: One result for each command
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BatchResults'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/orders/cancel-after:
+    post:
+      operationId: cancelAfter
+      summary: Set the dead man's switch
+      description: >-
+        Roles: trader. The exchange cancels all your open orders after the time, unless you make this call again before.
+      x-roles: [trader]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CancelAfter'}
+      responses:
+        '200':
+          description: The time of the cancellation
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CancelTime'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/orders/all:
     delete:
@@ -2404,6 +2465,7 @@ x-messages:
     login: {$ref: '#/components/schemas/LoginMessage'}
     subscribe: {$ref: '#/components/schemas/SubscribeMessage'}
     unsubscribe: {$ref: '#/components/schemas/PlainMessage'}
+    cancel-on-disconnect: {$ref: '#/components/schemas/CancelOnDisconnectMessage'}
     call: {$ref: '#/components/schemas/CallMessage'}
     ping: {$ref: '#/components/schemas/PlainMessage'}
   marketdata:
@@ -2713,11 +2775,11 @@ components:
     NewOrder:
       type: object
       additionalProperties: false
-      required: [symbol, side, orderType, quantity]
+      required: [symbol, side, orderType]
       properties:
         symbol: {type: string, minLength: 1, maxLength: 16}
         side: {type: string, enum: [buy, sell]}
-        orderType: {type: string, enum: [limit, market, stop, stop-limit], description: A stop order waits for a trade at stopPrice or beyond}
+        orderType: {type: string, enum: [limit, market, stop, stop-limit, oco], description: A stop order waits for a trade at stopPrice or beyond}
         price: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: limit price, or the highest price of a stop buy'}
         quantity: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: quantity in units of the base asset'}
         timeInForce: {type: string, enum: [gtc, day, gtd, ioc, fok, fok-budget], description: 'Default: ioc for market and stop, otherwise gtc'}
@@ -2726,6 +2788,13 @@ components:
         minimumQuantity: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: quantity that must trade at once'}
         expireTime: {$ref: '#/components/schemas/PositiveWhole', description: 'a time above 0 in microseconds since 1970 UTC, only for gtd'}
         funds: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: highest cost of a market buy, or the budget'}
+        amount: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: money to buy or sell for, in place of a quantity'}
+        stopLimitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: limit of an oco order after its stop price'}
+        trailingDistance: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: distance at which a stop follows the best price'}
+        takeProfitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: price at which the bought shares are offered'}
+        stopLossPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: stop price at which the bought shares are sold'}
+        stopLossLimitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: limit of the sale after the stop-loss price'}
+        trailingBps: {type: integer, minimum: 1, maximum: 5000, description: Trailing distance in basis points of the best price}
         postOnly: {type: boolean, description: 'Whether the order is rejected if it would trade at once. Default: false'}
         selfTradePrevention:
           description: Order to cancel if the new order would trade with another order of your account
@@ -2739,7 +2808,7 @@ components:
       properties:
         price: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new price'}
         quantity: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new total quantity, with the filled part'}
-        stopPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new stop price of a waiting stop order'}
+        stopPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new stop price of a waiting stop or oco order'}
     OrderAnswer:
       type: object
       additionalProperties: false
@@ -2759,6 +2828,87 @@ components:
         cancelReason: {type: string, description: 'Reason why the open quantity was cancelled, such as requested or expired'}
         sequence: {type: integer, description: Sequence of the last change that the call has caused}
         repeated: {type: boolean, description: True if the order was placed before. Otherwise missing}
+    OrderPreview:
+      description: A rejected order has only the problem, and an accepted one all other fields
+      type: object
+      additionalProperties: false
+      required: [accepted]
+      properties:
+        accepted: {type: boolean, description: Whether the exchange would accept the order now}
+        problem: {$ref: '#/components/schemas/Problem'}
+        quantity: {$ref: '#/components/schemas/Decimal', description: 'Total quantity, also for an amount'}
+        filledQuantity: {$ref: '#/components/schemas/Decimal', description: 'Quantity that would trade at once'}
+        remainingQuantity: {$ref: '#/components/schemas/Decimal', description: 'Quantity that would stay open'}
+        cancelledQuantity: {$ref: '#/components/schemas/Decimal', description: 'Quantity that would be cancelled'}
+        fills: {type: array, items: {$ref: '#/components/schemas/PreviewFill'}, description: The first ten price levels}
+        averagePrice: {$ref: '#/components/schemas/Decimal', description: 'Missing if nothing would trade'}
+        value: {$ref: '#/components/schemas/Decimal', description: 'Value of the trades, without fee'}
+        fee: {$ref: '#/components/schemas/Decimal', description: 'Fee of the trades'}
+        total: {$ref: '#/components/schemas/Decimal', description: 'Value plus fee for a buy, and minus fee for a sell'}
+        held: {$ref: '#/components/schemas/Decimal', description: 'Money that a buy needs, or shares that a sell needs'}
+    PreviewFill:
+      type: object
+      additionalProperties: false
+      required: [price, quantity]
+      properties:
+        price: {$ref: '#/components/schemas/Decimal'}
+        quantity: {$ref: '#/components/schemas/Decimal'}
+    OrderBatch:
+      type: object
+      additionalProperties: false
+      required: [commands]
+      properties:
+        commands: {type: array, minItems: 1, maxItems: 20, items: {$ref: '#/components/schemas/BatchCommand'}}
+    BatchCommand:
+      description: Has exactly one of its fields
+      type: object
+      additionalProperties: false
+      properties:
+        place: {$ref: '#/components/schemas/NewOrder'}
+        replace: {$ref: '#/components/schemas/BatchReplacement'}
+        cancel: {$ref: '#/components/schemas/BatchCancellation'}
+    BatchReplacement:
+      type: object
+      additionalProperties: false
+      required: [id]
+      properties:
+        id: {$ref: '#/components/schemas/OrderName'}
+        price: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new price'}
+        quantity: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new total quantity'}
+        stopPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new stop price'}
+    BatchCancellation:
+      type: object
+      additionalProperties: false
+      required: [id]
+      properties:
+        id: {$ref: '#/components/schemas/OrderName'}
+    BatchResults:
+      type: object
+      additionalProperties: false
+      required: [results]
+      properties:
+        results: {type: array, items: {$ref: '#/components/schemas/BatchResult'}}
+    BatchResult:
+      type: object
+      additionalProperties: false
+      required: [status]
+      properties:
+        status: {type: integer, description: HTTP status of the single call}
+        order: {type: object, description: Response of the single call. Missing if the command was rejected}
+        problem: {$ref: '#/components/schemas/Problem'}
+    CancelAfter:
+      type: object
+      additionalProperties: false
+      required: [seconds]
+      properties:
+        seconds: {type: integer, minimum: 0, maximum: 86400, description: Time until the cancellation. 0 turns the switch off}
+    CancelTime:
+      type: object
+      additionalProperties: false
+      required: [time]
+      properties:
+        time: {type: integer, description: 'Time of the exchange, microseconds since 1970 UTC'}
+        cancelTime: {type: integer, description: Time of the cancellation. Missing if the switch is off}
     CancelAnswer:
       type: object
       additionalProperties: false
@@ -2786,11 +2936,21 @@ components:
         clientOrderId: {type: string}
         symbol: {type: string}
         side: {type: string, enum: [buy, sell]}
-        orderType: {type: string, enum: [limit, market, stop, stop-limit]}
+        orderType: {type: string, enum: [limit, market, stop, stop-limit, oco]}
         timeInForce: {type: string, enum: [gtc, day, gtd, ioc, fok, fok-budget]}
         postOnly: {type: boolean}
         price: {$ref: '#/components/schemas/Decimal', description: Limit price. Missing if the order has none}
         stopPrice: {$ref: '#/components/schemas/Decimal'}
+        amount: {$ref: '#/components/schemas/Decimal', description: 'Money to buy or sell for, in place of a quantity'}
+        stopLimitPrice: {$ref: '#/components/schemas/Decimal', description: 'Limit of an oco order after its stop price'}
+        trailingDistance: {$ref: '#/components/schemas/Decimal', description: 'Distance at which a stop follows the best price'}
+        takeProfitPrice: {$ref: '#/components/schemas/Decimal', description: 'Price at which the bought shares are offered'}
+        stopLossPrice: {$ref: '#/components/schemas/Decimal', description: 'Stop price at which the bought shares are sold'}
+        stopLossLimitPrice: {$ref: '#/components/schemas/Decimal', description: 'Limit of the sale after the stop-loss price'}
+        trailingBps: {type: integer, minimum: 1, maximum: 5000, description: Trailing distance in basis points of the best price}
+        parentId: {type: string, description: Id of the bracket order whose shares this order sells}
+        triggered: {type: boolean, description: True if a trade has reached the stop price. Otherwise missing}
+        cancelOnDisconnect: {type: boolean, description: True if the order ends with its connection. Otherwise missing}
         displayQuantity: {$ref: '#/components/schemas/Decimal', description: Part that the order book shows. Missing if it shows all}
         quantity: {$ref: '#/components/schemas/Decimal', description: 'Total quantity, in units of the base asset'}
         filledQuantity: {$ref: '#/components/schemas/Decimal'}
@@ -2823,7 +2983,7 @@ components:
         time: {type: integer, description: Microseconds since 1970 UTC}
         sequence: {type: integer, description: Sequence of the execution}
         match: {type: string, description: Number of the match. The executions of both orders have it}
-        orderType: {type: string, enum: [limit, market, stop, stop-limit]}
+        orderType: {type: string, enum: [limit, market, stop, stop-limit, oco]}
         price: {$ref: '#/components/schemas/Decimal'}
         quantity: {$ref: '#/components/schemas/Decimal', description: 'Traded quantity, in units of the base asset'}
         remainingQuantity: {$ref: '#/components/schemas/Decimal', description: Open quantity of the order after the execution}
@@ -3231,6 +3391,15 @@ components:
       description: a text of up to 64 characters that you choose, which the answer repeats
       type: string
       maxLength: 64
+    CancelOnDisconnectMessage:
+      description: Cancels the next orders of this connection when it ends
+      type: object
+      additionalProperties: false
+      required: [type]
+      properties:
+        type: {type: string, enum: [cancel-on-disconnect]}
+        id: {$ref: '#/components/schemas/MessageId'}
+        seconds: {type: integer, minimum: 5, maximum: 300, default: 10, description: Longest time without a message of the client}
     PlainMessage:
       type: object
       additionalProperties: false

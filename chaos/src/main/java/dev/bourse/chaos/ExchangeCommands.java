@@ -7,6 +7,7 @@ import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.exchange.simulation.RandomOptions;
 import java.util.SplittableRandom;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -14,7 +15,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * The commands of one client. Each command depends only on the seed and its number, so that it can be created again
  * instead of being stored. The first commands of the first client set up the market. Of the others, four of five place
- * an order and one cancels an order. Most orders trade. One thread.
+ * an order and one cancels an order. Most orders trade, and a quarter have options. A few commands fire a dead man's
+ * switch. One thread.
  */
 final class ExchangeCommands {
     /** Number of clients. Each has accounts of its own. */
@@ -40,6 +42,7 @@ final class ExchangeCommands {
     private final long seed;
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
     private final CommandWriter writer = new CommandWriter(buffer);
+    private final RandomOptions options = new RandomOptions(buffer);
 
     ExchangeCommands(int client, long seed) {
         this.client = client;
@@ -68,6 +71,9 @@ final class ExchangeCommands {
         }
         SplittableRandom random = new SplittableRandom(seed + number * CLIENTS + client);
         int account = client * ACCOUNTS + 1 + (int) (number % ACCOUNTS);
+        if (random.nextInt(2_000) == 0) {
+            return writer.setCancelTimer(correlationId, account, 0, 0);
+        }
         if (random.nextInt(5) == 0 && number > CANCELLED_AFTER) {
             return writer.cancelNumbered(correlationId, account, number - CANCELLED_AFTER);
         }
@@ -78,7 +84,7 @@ final class ExchangeCommands {
                 .selfTradePrevention(SelfTradePrevention.NONE)
                 .price(MIDDLE - SPREAD + random.nextInt(2 * SPREAD + 1))
                 .quantity(1L + random.nextInt(20));
-        return CommandWriter.PLACE;
+        return options.add(CommandWriter.PLACE, random);
     }
 
     /**

@@ -141,6 +141,14 @@
             <validValue name="MAX_OPEN_TRANSFERS" description="The account has 100 transfers that are not paid or refused yet">64</validValue>
             <validValue name="ACCOUNT_HAS_TRANSFERS" description="The account has transfers that are not paid or refused yet">65</validValue>
             <validValue name="CHECK_NOT_PENDING" description="The identity check was answered, or replaced by a later one">66</validValue>
+            <validValue name="INVALID_ORDER_AMOUNT" description="An amount replaces the quantity and must pay for at least one lot. A market order with an amount cannot be fill-or-kill">67</validValue>
+            <validValue name="INVALID_OCO" description="A one-cancels-other order must be able to rest and cannot be an iceberg. Its stop price must be below its price and the last price for a sell, and above them for a buy">68</validValue>
+            <validValue name="INVALID_STOP_LIMIT_PRICE" description="The limit of a stop leg must be inside the collar. A one-cancels-other buy needs it">69</validValue>
+            <validValue name="INVALID_TRAIL" description="Only stop orders can trail, either by a distance of 1 or more ticks or by 1 to 5,000 basis points">70</validValue>
+            <validValue name="INVALID_BRACKET" description="Only a buy that is not one-cancels-other can have a bracket. The take-profit price must be above its price, and the stop-loss price below">71</validValue>
+            <validValue name="INVALID_TIMEOUT" description="A timeout is at most one day">72</validValue>
+            <validValue name="MAX_CANCEL_TIMERS" description="The account has 64 connections that cancel on disconnect">73</validValue>
+            <validValue name="CONNECTION_EXPIRED" description="The cancel timer of the connection has expired">74</validValue>
             <validValue name="INVALID_MARKET" description="Market numbers are 0 to 255, and the market must exist. SetCalendar creates a market">80</validValue>
             <validValue name="CALENDAR_IN_USE" description="The market already has this calendar">81</validValue>
             <validValue name="TRANSITION_NOT_LATER" description="A transition must be later than all that were scheduled for the market before">82</validValue>
@@ -161,6 +169,8 @@
             <validValue name="ACCOUNT" description="All orders of the account were cancelled">7</validValue>
             <validValue name="INSTRUMENT" description="All orders of the instrument were cancelled">8</validValue>
             <validValue name="KILL_SWITCH" description="The kill switch of the account was engaged">9</validValue>
+            <validValue name="DEAD_MANS_SWITCH" description="The cancel timer of the account expired">10</validValue>
+            <validValue name="DISCONNECTED" description="The cancel timer of the connection that placed the order expired">11</validValue>
             <validValue name="PRICE_COLLAR" description="An order without a limit found no further order to trade with inside the collar">90</validValue>
         </enum>
         <enum name="TransferType" encodingType="uint8">
@@ -285,7 +295,7 @@
         <field name="orderId" id="4" type="OptionalLong" description="Id of the order, or no value to use the client order id"/>
         <field name="price" id="5" type="OptionalLong" description="New limit in ticks. No value keeps it"/>
         <field name="quantity" id="6" type="OptionalLong" description="New total quantity in lots, including the filled quantity. No value keeps it. If it is not above the filled quantity, the order is cancelled"/>
-        <field name="stopPrice" id="7" type="OptionalLong" description="New stop price of a waiting stop order in ticks. No value keeps it"/>
+        <field name="stopPrice" id="7" type="OptionalLong" description="New stop price of a waiting stop order or a one-cancels-other order in ticks. No value keeps it"/>
     </sbe:message>
     <sbe:message name="CancelOrder" id="15" description="Cancels one order">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
@@ -347,6 +357,43 @@
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="amount" id="2" type="int64" description="Maximum amount in the asset's smallest units. 0 approves nothing"/>
         <field name="assetId" id="3" type="int32" description="The asset"/>
+    </sbe:message>
+    <sbe:message name="PlaceOrderWithOptions" id="26" description="Places an order with options, or previews an order. It starts with the fields of PlaceOrder. An option of 0 is not used">
+        <field name="correlationId" id="1" type="int64" description="As in PlaceOrder"/>
+        <field name="clientOrderId" id="2" type="FreeText" description="As in PlaceOrder"/>
+        <field name="accountId" id="3" type="int32" description="As in PlaceOrder"/>
+        <field name="price" id="4" type="OptionalLong" description="As in PlaceOrder"/>
+        <field name="quantity" id="5" type="int64" description="Quantity in lots, or 0 with an amount"/>
+        <field name="stopPrice" id="6" type="OptionalLong" description="As in PlaceOrder"/>
+        <field name="displayQuantity" id="7" type="OptionalLong" description="As in PlaceOrder"/>
+        <field name="minimumQuantity" id="8" type="OptionalLong" description="As in PlaceOrder"/>
+        <field name="expireTime" id="9" type="OptionalLong" description="As in PlaceOrder"/>
+        <field name="funds" id="10" type="OptionalLong" description="As in PlaceOrder"/>
+        <field name="instrumentId" id="11" type="int32" description="As in PlaceOrder"/>
+        <field name="side" id="12" type="Side" description="As in PlaceOrder"/>
+        <field name="orderType" id="13" type="OrderType" description="As in PlaceOrder"/>
+        <field name="timeInForce" id="14" type="TimeInForce" description="As in PlaceOrder"/>
+        <field name="selfTradePrevention" id="15" type="SelfTradePrevention" description="As in PlaceOrder"/>
+        <field name="postOnly" id="16" type="Flag" description="As in PlaceOrder"/>
+        <field name="padding" id="17" type="Padding7" description="As in PlaceOrder"/>
+        <field name="amount" id="18" type="int64" description="Amount in quote units from which the core calculates the quantity"/>
+        <field name="ocoStopPrice" id="19" type="int64" description="One-cancels-other: stop price in ticks at which the stop leg replaces the limit leg"/>
+        <field name="ocoLimitPrice" id="20" type="int64" description="One-cancels-other: limit of the stop leg in ticks. A buy needs it"/>
+        <field name="trailingDistance" id="21" type="int64" description="Trailing stop: distance from the best traded price in ticks"/>
+        <field name="trailingBps" id="22" type="int64" description="Trailing stop: distance from the best traded price in basis points"/>
+        <field name="takeProfitPrice" id="23" type="int64" description="Bracket: limit of the exit order in ticks"/>
+        <field name="stopLossPrice" id="24" type="int64" description="Bracket: stop price of the exit order in ticks"/>
+        <field name="stopLossLimitPrice" id="25" type="int64" description="Bracket: limit of the exit order after its stop price in ticks"/>
+        <field name="connectionId" id="26" type="int64" description="Connection whose cancel timer cancels the order"/>
+        <field name="dryRun" id="27" type="Flag" description="YES: nothing changes, and the result is Rejected or OrderPreviewed"/>
+        <field name="endPadding" id="28" type="Padding7" description="Zero"/>
+    </sbe:message>
+    <sbe:message name="SetCancelTimer" id="27" description="Starts, restarts or removes a timer that cancels the orders of an account, or of one of its connections">
+        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="connectionId" id="2" type="int64" description="Id that the sender chooses for a connection, or 0 for the dead man's switch of the account"/>
+        <field name="timeout" id="3" type="OptionalLong" description="Time until the orders are cancelled in microseconds, up to a day. 0 cancels them now, and no value removes the timer"/>
+        <field name="accountId" id="4" type="int32" description="The account"/>
+        <field name="padding" id="5" type="Padding4" description="Zero"/>
     </sbe:message>
     <sbe:message name="SetMarketHalt" id="90" description="Halts all instruments, or resumes each in the phase that it had or that is now due">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
@@ -562,6 +609,7 @@
         <field name="timeInForce" id="19" type="TimeInForce" description="Time in force"/>
         <field name="selfTradePrevention" id="20" type="SelfTradePrevention" description="What happens if the order would trade with an order of the same account"/>
         <field name="postOnly" id="21" type="Flag" description="Whether the order is post-only"/>
+        <field name="hasOptions" id="22" type="Flag" description="YES: the next output is OrderOptionsSet"/>
     </sbe:message>
     <sbe:message name="Executed" id="114" description="One side of a match. Each match gives two of these outputs, first that of the taker, or that of the buyer in an auction">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
@@ -608,8 +656,10 @@
         <field name="quantity" id="9" type="int64" description="Total quantity in lots, including the filled quantity"/>
         <field name="remaining" id="10" type="int64" description="Open quantity in lots"/>
         <field name="held" id="11" type="int64" description="Held amount after the change"/>
-        <field name="side" id="12" type="Side" description="Side of the order"/>
-        <field name="keptPriority" id="13" type="Flag" description="Whether the order kept its priority"/>
+        <field name="stopPrice" id="12" type="int64" description="Stop price in ticks if the order waits for one, otherwise 0"/>
+        <field name="side" id="13" type="Side" description="Side of the order"/>
+        <field name="keptPriority" id="14" type="Flag" description="Whether the order kept its priority"/>
+        <field name="automatic" id="15" type="Flag" description="YES: a trailing stop moved, an exit order grew, or a stop leg replaced its limit leg"/>
     </sbe:message>
     <sbe:message name="OrderRested" id="117" description="The open quantity of an order was added to the end of its price level. For an iceberg order, this output repeats for each new part">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
@@ -697,6 +747,52 @@
         <field name="amount" id="5" type="int64" description="Maximum amount in the asset's smallest units, or 0 for none"/>
         <field name="oldAmount" id="6" type="int64" description="Value before the command"/>
         <field name="assetId" id="7" type="int32" description="The asset"/>
+    </sbe:message>
+    <sbe:message name="OrderOptionsSet" id="125" description="The options of the order that the previous output accepted. An option of 0 is not used">
+        <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
+        <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
+        <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="orderId" id="5" type="int64" description="The order"/>
+        <field name="amount" id="6" type="int64" description="Amount in quote units from which the core calculates the quantity"/>
+        <field name="ocoStopPrice" id="7" type="int64" description="One-cancels-other: stop price in ticks at which the stop leg replaces the limit leg"/>
+        <field name="ocoLimitPrice" id="8" type="int64" description="One-cancels-other: limit of the stop leg in ticks. A buy needs it"/>
+        <field name="trailingDistance" id="9" type="int64" description="Trailing stop: distance from the best traded price in ticks"/>
+        <field name="trailingBps" id="10" type="int64" description="Trailing stop: distance from the best traded price in basis points"/>
+        <field name="takeProfitPrice" id="11" type="int64" description="Bracket: limit of the exit order in ticks"/>
+        <field name="stopLossPrice" id="12" type="int64" description="Bracket: stop price of the exit order in ticks"/>
+        <field name="stopLossLimitPrice" id="13" type="int64" description="Bracket: limit of the exit order after its stop price in ticks"/>
+        <field name="connectionId" id="14" type="int64" description="Connection whose cancel timer cancels the order"/>
+        <field name="parentId" id="15" type="int64" description="For an exit order, the id of its bracket order"/>
+    </sbe:message>
+    <sbe:message name="FillPreviewed" id="126" description="One of the first ten price levels at which the order of a dry run would trade">
+        <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
+        <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
+        <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="price" id="5" type="int64" description="Price in ticks"/>
+        <field name="quantity" id="6" type="int64" description="Quantity in lots"/>
+    </sbe:message>
+    <sbe:message name="OrderPreviewed" id="127" description="The order of a dry run would be accepted. Its fills came before. Hidden quantity is not counted">
+        <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
+        <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
+        <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="quantity" id="5" type="int64" description="Quantity of the order in lots"/>
+        <field name="filled" id="6" type="int64" description="Quantity that would trade at once in lots"/>
+        <field name="remaining" id="7" type="int64" description="Quantity that would stay open in lots. The rest would be cancelled"/>
+        <field name="value" id="8" type="int64" description="Value of the trades in quote units, without fee"/>
+        <field name="fee" id="9" type="int64" description="Fee of the trades in quote units"/>
+        <field name="held" id="10" type="int64" description="Amount to hold, in quote units for a buy and in base units for a sell"/>
+    </sbe:message>
+    <sbe:message name="CancelTimerSet" id="128" description="A cancel timer was started, restarted or removed">
+        <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
+        <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
+        <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="connectionId" id="5" type="int64" description="Id that the sender chooses for a connection, or 0 for the dead man's switch of the account"/>
+        <field name="cancelTime" id="6" type="int64" description="Time at which the orders are cancelled in microseconds, or 0 if the timer was removed"/>
+        <field name="accountId" id="7" type="int32" description="The account"/>
     </sbe:message>
     <sbe:message name="CapacitiesSet" id="200" description="The capacities of the exchange were set. The output has all of them">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>

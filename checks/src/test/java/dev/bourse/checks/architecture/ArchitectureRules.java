@@ -76,6 +76,7 @@ final class ArchitectureRules {
             "envelope",
             "matching",
             "message",
+            "order",
             "protocol",
             "risk",
             "session",

@@ -16,27 +16,18 @@ import org.w3c.dom.NodeList;
 class ProtocolDocumentTest {
     private static final int LINE = 99;
     /** The length of each type in bytes. An enumeration has 1 byte. */
-    private static final Map<String, Integer> LENGTHS = Map.of(
-            "int64",
-            8,
-            "int32",
-            4,
-            "uint16",
-            2,
-            "Symbol",
-            16,
-            "FreeText",
-            36,
-            "OptionalInt",
-            4,
-            "OptionalLong",
-            8,
-            "Padding4",
-            4,
-            "Refusal",
-            4,
-            "Repeat",
-            4);
+    private static final Map<String, Integer> LENGTHS = Map.ofEntries(
+            Map.entry("int64", 8),
+            Map.entry("int32", 4),
+            Map.entry("uint16", 2),
+            Map.entry("Symbol", 16),
+            Map.entry("FreeText", 36),
+            Map.entry("OptionalInt", 4),
+            Map.entry("OptionalLong", 8),
+            Map.entry("Padding4", 4),
+            Map.entry("Padding7", 7),
+            Map.entry("Refusal", 4),
+            Map.entry("Repeat", 4));
 
     @ParameterizedTest
     @CsvSource({

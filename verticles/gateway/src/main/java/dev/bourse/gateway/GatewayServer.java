@@ -157,7 +157,7 @@ public final class GatewayServer extends VerticleBase {
                 .putIndependent(Call.CONTRACT, request -> Future.succeededFuture(Reply.ok(contract.document())))
                 .putIndependent(Call.TIME, request -> Future.succeededFuture(Reply.ok(time())));
         management.addTo(calls, service, accounts);
-        new OrderCalls(service, accounts).addTo(calls);
+        new OrderCalls(service, accounts).addTo(calls, rateLimiter::admit);
         events.addTo(calls);
         new ReadCalls(service, accounts, events).addTo(calls);
         new MarketCalls(service).addTo(calls);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.gateway.TestGateway.Answer;
 import dev.bourse.shared.cluster.Eventually;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,6 +41,10 @@ class GatewayLossIT {
             List<String> placed = new ArrayList<>();
             for (int id = 1; id <= ORDERS; id++) {
                 if (id == ORDERS / 2) {
+                    new SocketClient(atFirst)
+                            .logIn(ann)
+                            .placeUntilDisconnect(
+                                    5, order("buy", "1.00", "1").put("clientOrderId", "until-disconnect"));
                     killed.kill();
                 }
                 JsonObject order = order("buy", "1.00", "1").put("clientOrderId", "order-" + id);
@@ -52,7 +57,14 @@ class GatewayLossIT {
                 placed.add("order-" + id);
             }
 
-            assertThat(open(atSecond, ann)).containsExactlyInAnyOrderElementsOf(placed);
+            JsonArray batch = new JsonArray();
+            for (int i = 0; i < 20; i++) {
+                batch.add(JsonObject.of("cancel", JsonObject.of("id", "client:" + placed.removeLast())));
+            }
+            expect(200, atSecond.call("POST", "/v1/orders/batch", ann, JsonObject.of("commands", batch)));
+
+            // The exchange itself cancels the order of the connection that died with its gateway.
+            Eventually.equal(placed, () -> open(atSecond, ann));
         }
     }
 

@@ -55,6 +55,14 @@ final class SocketClient implements AutoCloseable {
                 : new TestGateway.Answer(problem.getInteger("status"), Map.of(), problem.toBuffer());
     }
 
+    /** Turns on cancel on disconnect, places an order, and returns its id. */
+    String placeUntilDisconnect(int seconds, JsonObject order) throws InterruptedException {
+        send(JsonObject.of("type", "cancel-on-disconnect", "seconds", seconds).encode());
+        send(JsonObject.of("type", "call", "call", "placeOrder", "body", order).encode());
+        next();
+        return next().getJsonObject("body").getString("id");
+    }
+
     void send(String json) {
         socket.writeTextMessage(json);
     }

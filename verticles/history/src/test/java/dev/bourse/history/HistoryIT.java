@@ -8,6 +8,7 @@ import dev.bourse.exchange.output.NumberedOutputConsumer;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.simulation.RandomOptions;
 import dev.bourse.exchange.simulation.SimulatedSession;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.exchange.state.OutputListener;
@@ -51,6 +52,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -136,8 +138,10 @@ class HistoryIT {
         ExchangeCore core = new ExchangeCore(64);
         OutputDecoder matches = new OutputDecoder(new Matches());
         SimulatedSession session = new SimulatedSession(new SimulatedSession.Settings(5, 3, 40, 100, false));
+        RandomOptions options = new RandomOptions(new UnsafeBuffer(session.buffer()));
+        SplittableRandom random = new SplittableRandom(5);
         for (int left = 1_000; left > 0; left -= session.isSettingUp() ? 0 : 1) {
-            int length = session.next();
+            int length = options.add(session.next(), random);
             core.apply(session.buffer(), 0, length, core.commandNumber() * 1_000, (buffer, offset, size) -> {
                 session.onOutput(buffer, offset, size);
                 matches.decode(buffer, offset);

@@ -4,11 +4,13 @@ import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.NumberedOutputConsumer;
 import dev.bourse.exchange.output.OutputsPurgedException;
+import dev.bourse.exchange.simulation.RandomOptions;
 import dev.bourse.exchange.simulation.SimulatedSession;
 import dev.bourse.exchange.state.ExchangeState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -22,6 +24,8 @@ public final class RecordedExchange implements FollowedOutputs.Source {
 
     private final ExchangeCore core = new ExchangeCore(64);
     private final SimulatedSession session;
+    private final RandomOptions options;
+    private final SplittableRandom random;
     private final List<byte[]> outputs = new ArrayList<>();
     private long deleted;
     private long pausedMicros;
@@ -29,12 +33,14 @@ public final class RecordedExchange implements FollowedOutputs.Source {
     /** Creates an exchange with some instruments and accounts, but without orders. */
     public RecordedExchange(long seed) {
         session = new SimulatedSession(new SimulatedSession.Settings(seed, 3, 20, 100, false));
+        options = new RandomOptions(new UnsafeBuffer(session.buffer()));
+        random = new SplittableRandom(seed);
     }
 
     /** Adds the outputs of simulated commands. */
     public synchronized RecordedExchange trade(int commands) {
         for (int left = commands; left > 0; left--) {
-            int length = session.next();
+            int length = options.add(session.next(), random);
             long before = outputs.size();
             apply(session.buffer(), length, START + pausedMicros + core.commandNumber() * MICROS_BETWEEN_COMMANDS);
             outputs.stream()

@@ -117,6 +117,26 @@ public enum ErrorCode {
     INVALID_EXPIRE_TIME(400, "Good-till-date orders need an expire time in the future. Other orders have none"),
     INVALID_POST_ONLY(400, "Only limit orders that can rest can be post-only"),
     INVALID_FUNDS(400, "Only budget orders and market buys have funds"),
+    INVALID_ORDER_AMOUNT(
+            400,
+            "An amount replaces the quantity and must pay for at least one lot. A market order with"
+                    + " an amount cannot be fill-or-kill"),
+    INVALID_OCO(
+            400,
+            "A one-cancels-other order must be able to rest and cannot be an iceberg. Its stop price"
+                    + " must be below its price and the last price for a sell, and above them for a buy"),
+    INVALID_STOP_LIMIT_PRICE(
+            400, "The limit of a stop leg must be inside the collar. A one-cancels-other buy needs it"),
+    INVALID_TRAIL(
+            400,
+            "Only stop orders can trail, either by a distance of 1 or more ticks or by 1 to 5,000" + " basis points"),
+    INVALID_BRACKET(
+            400,
+            "Only a buy that is not one-cancels-other can have a bracket. The take-profit price must"
+                    + " be above its price, and the stop-loss price below"),
+    INVALID_TIMEOUT(400, "A timeout is at most one day"),
+    MAX_CANCEL_TIMERS(422, "The account has 64 connections that cancel on disconnect"),
+    CONNECTION_EXPIRED(422, "The cancel timer of the connection has expired"),
     INVALID_CLIENT_ORDER_ID(400, "A client order id has 1 to 36 printable ASCII characters"),
     DUPLICATE_CLIENT_ORDER_ID(409, "The account used the client order id for another order"),
     NOTHING_TO_REPLACE(400, "None of price, quantity and stopPrice is given"),

@@ -62,6 +62,9 @@ public enum Call {
     KILL_PROCESS("killProcess", OPERATE, OPERATOR),
 
     PLACE_ORDER("placeOrder", TRADE, TRADER),
+    PREVIEW_ORDER("previewOrder", TRADE, TRADER),
+    ORDER_BATCH("orderBatch", TRADE, TRADER),
+    CANCEL_AFTER("cancelAfter", TRADE, TRADER),
     REPLACE_ORDER("replaceOrder", TRADE, TRADER),
     CANCEL_ORDER("cancelOrder", TRADE, TRADER),
     CANCEL_ORDERS("cancelOrders", TRADE, TRADER),

@@ -3,6 +3,7 @@ package dev.bourse.gateway.inprocess;
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.follow.ModelStart;
 import dev.bourse.exchange.follow.OutputFollower;
+import dev.bourse.exchange.session.Messages;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.port.Exchange;
@@ -52,9 +53,15 @@ public final class InProcessExchange implements Exchange, Outputs {
 
     @Override
     public Future<CommittedAnswer> submit(byte[] command) {
-        Promise<CommittedAnswer> answer = Promise.promise();
+        return submitTogether(List.of(command)).map(List::getFirst);
+    }
+
+    @Override
+    public Future<List<CommittedAnswer>> submitTogether(List<byte[]> commands) {
+        Promise<List<CommittedAnswer>> answer = Promise.promise();
         try {
-            thread.execute(() -> answer.complete(apply(command)));
+            thread.execute(
+                    () -> answer.complete(commands.stream().map(this::apply).toList()));
         } catch (RejectedExecutionException rejected) {
             answer.fail(ExchangeFailure.unavailable("too many commands wait for the exchange"));
         }
@@ -95,7 +102,10 @@ public final class InProcessExchange implements Exchange, Outputs {
                     caused.add(output);
                 });
         for (byte[] output : caused) {
-            messages.writeBytes(output);
+            // Outputs of timers that were due before the command are not part of its answer.
+            if (Messages.correlationOfOutput(new UnsafeBuffer(output), 0) != 0) {
+                messages.writeBytes(output);
+            }
             outputs.add(output);
             long number = deleted + outputs.size();
             followers.forEach(follower -> deliver(number, output, follower));

@@ -8,12 +8,14 @@ import dev.bourse.exchange.follow.ModelSubscription;
 import dev.bourse.exchange.follow.OutputFollower;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.port.Exchange;
-import dev.bourse.gateway.port.ExchangeFailure;
 import dev.bourse.gateway.port.Outputs;
+import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -56,17 +58,28 @@ public final class SequencerLink implements Exchange, Outputs {
 
     @Override
     public Future<CommittedAnswer> submit(byte[] command) {
+        Future<CommittedAnswer> answer = commands.await(command);
+        dispatch(List.of(command), current -> current.send(new UnsafeBuffer(command), 0, command.length));
+        return answer;
+    }
+
+    @Override
+    public Future<List<CommittedAnswer>> submitTogether(List<byte[]> group) {
+        List<Future<CommittedAnswer>> answers =
+                group.stream().map(commands::await).toList();
+        dispatch(group, current -> current.sendTogether(group));
+        return Future.all(answers).map(CompositeFuture::list);
+    }
+
+    private void dispatch(List<byte[]> group, Predicate<ExchangeClient> sending) {
         ExchangeClient current = client;
         if (current == null || commands.isWithoutLeader()) {
-            return Future.failedFuture(ExchangeFailure.unavailable("the exchange has no leader: " + commands.state()));
-        }
-        Future<CommittedAnswer> answer = commands.await(command);
-        if (!current.send(new UnsafeBuffer(command), 0, command.length)) {
-            commands.reject(command, "too many commands wait for the exchange");
+            group.forEach(command -> commands.reject(command, "the exchange has no leader: " + commands.state()));
+        } else if (!sending.test(current)) {
+            group.forEach(command -> commands.reject(command, "too many commands wait for the exchange"));
         } else if (client != current) {
             commands.failAll("the connection was lost");
         }
-        return answer;
     }
 
     @Override

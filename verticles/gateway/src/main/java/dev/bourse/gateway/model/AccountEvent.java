@@ -42,15 +42,20 @@ public sealed interface AccountEvent {
     record Cancelled(long sequence, long timeMicros, Order order, long quantity, CancelReason reason)
             implements AccountEvent {}
 
-    /** The price or the quantity of the order was changed. */
+    /**
+     * The prices or the quantity of the order were changed.
+     *
+     * @param amounts after the change, with a stop price only if the order waits for it
+     * @param automatic whether the exchange changed the order, and not the account
+     */
     record Replaced(
             long sequence,
             long timeMicros,
             Order order,
-            long price,
-            long quantity,
+            Order.Amounts amounts,
             long remaining,
-            boolean keptPriority)
+            boolean keptPriority,
+            boolean automatic)
             implements AccountEvent {}
 
     /** The market reached the stop price of the order. */

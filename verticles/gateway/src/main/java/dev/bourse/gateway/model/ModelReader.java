@@ -1,5 +1,6 @@
 package dev.bourse.gateway.model;
 
+import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.Liquidity;
@@ -138,6 +139,8 @@ final class ModelReader {
         int account = in.getInt("account", 0, MAX);
         ListedInstrument instrument = known(model.instruments, in.getInt("instrument", 0, MAX));
         Order order = new Order(account, instrument, terms(id));
+        order.options = OrderOptions.load(in);
+        order.stopPrice = in.getLong();
         order.price = in.getLong();
         order.quantity = in.getLong();
         order.remaining = in.getLong();
@@ -192,7 +195,13 @@ final class ModelReader {
                 new AccountEvent.Cancelled(sequence, time, order, in.getLong(), CancelReason.get(code("reason")));
             case ModelWriter.REPLACED ->
                 new AccountEvent.Replaced(
-                        sequence, time, order, in.getLong(), in.getLong(), in.getLong(), in.getFlag("kept priority"));
+                        sequence,
+                        time,
+                        order,
+                        new Order.Amounts(in.getLong(), in.getLong(), in.getLong(), order.displayQuantity()),
+                        in.getLong(),
+                        in.getFlag("kept priority"),
+                        in.getFlag("automatic"));
             default -> new AccountEvent.Triggered(sequence, time, order);
         };
     }

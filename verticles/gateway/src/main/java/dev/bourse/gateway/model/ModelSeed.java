@@ -137,6 +137,7 @@ final class ModelSeed implements ExchangeStateVisitor {
                                 state.stopPrice(),
                                 state.displayQuantity()),
                         Order.OnArrival.UNKNOWN));
+        order.setOptions(state.options());
         order.remaining = state.remaining();
         order.filled = state.filled();
         order.held = state.held();

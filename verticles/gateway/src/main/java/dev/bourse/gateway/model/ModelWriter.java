@@ -152,7 +152,7 @@ final class ModelWriter {
         out.putLong(order.side().value());
         out.putLong(order.type().value());
         out.putLong(order.timeInForce().value());
-        out.putLong(order.stopPrice());
+        out.putLong(order.placed().stopPrice());
         out.putLong(order.displayQuantity());
         out.putFlag(order.postOnly());
         out.putLong(order.placed().price());
@@ -162,6 +162,8 @@ final class ModelWriter {
         out.putLong(order.onArrival().expireTime());
         out.putLong(order.onArrival().funds());
         out.putLong(order.onArrival().selfTradePrevention().value());
+        order.options.save(out);
+        out.putLong(order.stopPrice);
         out.putLong(order.price);
         out.putLong(order.quantity);
         out.putLong(order.remaining);
@@ -200,10 +202,12 @@ final class ModelWriter {
             }
             case Replaced replaced -> {
                 begin(REPLACED, event);
-                out.putLong(replaced.price());
-                out.putLong(replaced.quantity());
+                out.putLong(replaced.amounts().price());
+                out.putLong(replaced.amounts().quantity());
+                out.putLong(replaced.amounts().stopPrice());
                 out.putLong(replaced.remaining());
                 out.putFlag(replaced.keptPriority());
+                out.putFlag(replaced.automatic());
             }
             case Triggered triggered -> begin(TRIGGERED, triggered);
         }

@@ -1,5 +1,6 @@
 package dev.bourse.gateway.model;
 
+import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
@@ -20,7 +21,9 @@ public final class Order {
     private final Instructions instructions;
     private final Amounts placed;
     private final OnArrival onArrival;
+    OrderOptions options = OrderOptions.NONE;
     long price;
+    long stopPrice;
     long quantity;
     long remaining;
     long filled;
@@ -86,6 +89,7 @@ public final class Order {
         instructions = terms.instructions();
         placed = terms.amounts();
         price = placed.price();
+        stopPrice = placed.stopPrice();
         quantity = placed.quantity();
         remaining = placed.quantity();
         onArrival = terms.onArrival();
@@ -132,8 +136,36 @@ public final class Order {
         return price;
     }
 
+    /** The current stop price, or the one that was reached. 0 if the order has none. */
     public long stopPrice() {
-        return placed.stopPrice();
+        return stopPrice;
+    }
+
+    /** The stop price with which the order was placed. */
+    public long firstStopPrice() {
+        return options.isOco() ? options.ocoStopPrice() : placed.stopPrice();
+    }
+
+    /** The limit of a one-cancels-other order's stop leg at one of its stop prices, 0 for none. */
+    public long stopLimitPrice(long atStopPrice) {
+        return options.ocoLimitPrice() == 0 || atStopPrice == 0
+                ? 0
+                : options.ocoLimitPrice() + atStopPrice - options.ocoStopPrice();
+    }
+
+    /** Returns true if a trade has reached the stop price. */
+    public boolean isTriggered() {
+        return triggered;
+    }
+
+    /** The options with which the order was placed. */
+    public OrderOptions options() {
+        return options;
+    }
+
+    void setOptions(OrderOptions placedWith) {
+        options = placedWith;
+        stopPrice = firstStopPrice();
     }
 
     public long displayQuantity() {

@@ -1,9 +1,11 @@
 package dev.bourse.gateway.model;
 
+import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
 import dev.bourse.gateway.model.Order.Status;
@@ -42,8 +44,20 @@ final class OrderApplier {
         model.add(order);
         hold(order, event.held());
         position(order).open(order.isBuy(), order.remaining);
-        model.publish(
-                new AccountEvent.Accepted(event.outputNumber(), event.timestamp(), order, order.price, order.quantity));
+        if (event.hasOptions() == Flag.NO) {
+            publishAccepted(event.outputNumber(), order);
+        }
+    }
+
+    /** The event of an order with options waits for them, so that clients get the whole order at once. */
+    void optionsSet(OrderOptionsSetDecoder event) {
+        Order order = model.orderOf(event.orderId());
+        order.setOptions(OrderOptions.of(event));
+        publishAccepted(event.outputNumber(), order);
+    }
+
+    private void publishAccepted(long sequence, Order order) {
+        model.publish(new AccountEvent.Accepted(sequence, order.createdMicros(), order, order.price, order.quantity));
     }
 
     void executed(ExecutedDecoder event) {
@@ -89,6 +103,7 @@ final class OrderApplier {
         Order order = model.orderOf(event.orderId());
         position(order).open(order.isBuy(), event.remaining() - order.remaining);
         order.price = event.price();
+        order.stopPrice = event.stopPrice() == 0 ? order.stopPrice : event.stopPrice();
         order.quantity = event.quantity();
         order.remaining = event.remaining();
         order.updatedMicros = event.timestamp();
@@ -97,10 +112,10 @@ final class OrderApplier {
                 event.outputNumber(),
                 event.timestamp(),
                 order,
-                event.price(),
-                event.quantity(),
+                new Order.Amounts(order.price, order.quantity, event.stopPrice(), order.displayQuantity()),
                 event.remaining(),
-                event.keptPriority() == Flag.YES));
+                event.keptPriority() == Flag.YES,
+                event.automatic() == Flag.YES));
     }
 
     void triggered(OrderTriggeredDecoder event) {

@@ -20,6 +20,7 @@ import dev.bourse.exchange.protocol.MarketHaltSetDecoder;
 import dev.bourse.exchange.protocol.MarketTransitionDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
 import dev.bourse.exchange.protocol.PhaseChangedDecoder;
@@ -55,6 +56,11 @@ final class OutputApplier implements OutputListener {
     @Override
     public void onOrderAccepted(OrderAcceptedDecoder event) {
         orders.accepted(event);
+    }
+
+    @Override
+    public void onOrderOptionsSet(OrderOptionsSetDecoder event) {
+        orders.optionsSet(event);
     }
 
     @Override

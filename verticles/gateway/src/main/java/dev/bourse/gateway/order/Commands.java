@@ -2,6 +2,7 @@ package dev.bourse.gateway.order;
 
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.message.TransferKey;
+import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.DayOverride;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
@@ -22,7 +23,28 @@ public final class Commands {
     /** Places an order. */
     public byte[] place(int account, NewOrder order) {
         order.write(writer.place(++correlationId, account, order.instrument().id()));
-        return copy(CommandWriter.PLACE);
+        if (order.options().equals(OrderOptions.NONE)) {
+            return copy(CommandWriter.PLACE);
+        }
+        order.options().write(writer.options());
+        return copy(CommandWriter.PLACE_WITH_OPTIONS);
+    }
+
+    /** Asks what an order would do. */
+    public byte[] preview(int account, NewOrder order) {
+        order.write(writer.place(++correlationId, account, order.instrument().id()));
+        order.options().write(writer.options().dryRun(Flag.YES));
+        return copy(CommandWriter.PLACE_WITH_OPTIONS);
+    }
+
+    /** Cancels all orders of an account after a time. 0 seconds turn this off. */
+    public byte[] cancelAfter(int account, long seconds) {
+        return copy(writer.setCancelTimer(++correlationId, account, 0, optional(seconds * 1_000_000)));
+    }
+
+    /** Cancels the orders of a connection after a time. 0 seconds cancel them now. */
+    public byte[] cancelConnectionAfter(int account, long connectionId, long seconds) {
+        return copy(writer.setCancelTimer(++correlationId, account, connectionId, seconds * 1_000_000));
     }
 
     /** Changes an open order. A value of 0 stays as it is. */

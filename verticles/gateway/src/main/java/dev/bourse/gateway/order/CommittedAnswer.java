@@ -1,6 +1,8 @@
 package dev.bourse.gateway.order;
 
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
+import java.util.ArrayList;
+import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -21,18 +23,23 @@ public record CommittedAnswer(long commandNumber, long firstOutput, int outputs,
 
     /** Offset of the last message with the given template id. */
     public int lastOf(int templateId) {
-        UnsafeBuffer buffer = new UnsafeBuffer(messages);
-        MessageHeaderDecoder header = new MessageHeaderDecoder();
-        int found = -1;
-        int at = 0;
-        while (at < messages.length) {
-            header.wrap(buffer, at);
-            found = header.templateId() == templateId ? at : found;
-            at += MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
-        }
-        if (found < 0) {
+        List<Integer> found = allOf(templateId);
+        if (found.isEmpty()) {
             throw new IllegalStateException(
                     "the answer to command " + commandNumber + " has no message with template " + templateId);
+        }
+        return found.getLast();
+    }
+
+    /** Offsets of all messages with the given template id. */
+    public List<Integer> allOf(int templateId) {
+        UnsafeBuffer buffer = new UnsafeBuffer(messages);
+        MessageHeaderDecoder header = new MessageHeaderDecoder();
+        List<Integer> found = new ArrayList<>();
+        for (int at = 0; at < messages.length; at += MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength()) {
+            if (header.wrap(buffer, at).templateId() == templateId) {
+                found.add(at);
+            }
         }
         return found;
     }

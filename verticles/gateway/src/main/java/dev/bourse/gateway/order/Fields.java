@@ -44,6 +44,11 @@ public final class Fields {
         return values.get(name) != null;
     }
 
+    /** Fails if the field is absent. */
+    public void require(String name) {
+        value(name);
+    }
+
     /** The value of a required field. */
     public Object value(String name) {
         Object value = values.get(name);

@@ -1,5 +1,6 @@
 package dev.bourse.gateway.order;
 
+import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.PlaceOrderEncoder;
@@ -9,6 +10,7 @@ import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.gateway.model.Step;
 import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
 import java.util.List;
@@ -24,7 +26,10 @@ public record NewOrder(
         String clientOrderId,
         Order.Instructions instructions,
         Order.Amounts amounts,
-        Order.OnArrival onArrival) {
+        Order.OnArrival onArrival,
+        OrderOptions options) {
+    /** The type of a one-cancels-other order in the API. For the exchange, it is a limit order with options. */
+    public static final String OCO = "oco";
 
     private static final List<Side> SIDES = List.of(Side.BUY, Side.SELL);
     private static final List<OrderType> TYPES =
@@ -40,10 +45,17 @@ public record NewOrder(
     private static final List<SelfTradePrevention> PREVENTIONS = List.of(
             SelfTradePrevention.CANCEL_RESTING, SelfTradePrevention.CANCEL_INCOMING, SelfTradePrevention.CANCEL_BOTH);
 
-    /** Reads an order. */
-    public static NewOrder of(Fields fields, ReadModel model) {
+    /** Reads an order. {@code connectionId} is the connection whose end cancels it, or 0. */
+    public static NewOrder of(Fields fields, ReadModel model, long connectionId) {
         ListedInstrument instrument = instrument(fields.text("symbol", 16), model);
-        OrderType type = fields.choice("orderType", TYPES);
+        boolean oco = OCO.equals(fields.value("orderType"));
+        OrderType type = oco ? OrderType.LIMIT : fields.choice("orderType", TYPES);
+        if (!fields.has("amount")) {
+            fields.require("quantity");
+        }
+        if (oco) {
+            fields.require("stopPrice");
+        }
         boolean immediate = type == OrderType.MARKET || type == OrderType.STOP;
         return new NewOrder(
                 instrument,
@@ -56,14 +68,34 @@ public record NewOrder(
                 new Order.Amounts(
                         fields.steps("price", instrument.tick()),
                         fields.steps("quantity", instrument.lot()),
-                        fields.steps("stopPrice", instrument.tick()),
+                        oco ? 0 : fields.steps("stopPrice", instrument.tick()),
                         fields.steps("displayQuantity", instrument.lot())),
                 new Order.OnArrival(
                         true,
                         fields.steps("minimumQuantity", instrument.lot()),
                         fields.whole("expireTime", 1, Long.MAX_VALUE, 0),
                         fields.steps("funds", instrument.quote().step()),
-                        fields.choice("selfTradePrevention", PREVENTIONS, SelfTradePrevention.CANCEL_RESTING)));
+                        fields.choice("selfTradePrevention", PREVENTIONS, SelfTradePrevention.CANCEL_RESTING)),
+                options(fields, instrument, oco, connectionId));
+    }
+
+    private static OrderOptions options(Fields fields, ListedInstrument instrument, boolean oco, long connectionId) {
+        Step tick = instrument.tick();
+        return new OrderOptions(
+                fields.steps("amount", instrument.quote().step()),
+                oco ? fields.steps("stopPrice", tick) : 0,
+                fields.steps("stopLimitPrice", tick),
+                fields.steps("trailingDistance", tick),
+                fields.whole("trailingBps", 1, Long.MAX_VALUE, 0),
+                fields.steps("takeProfitPrice", tick),
+                fields.steps("stopLossPrice", tick),
+                fields.steps("stopLossLimitPrice", tick),
+                connectionId,
+                0);
+    }
+
+    public boolean isBuy() {
+        return instructions.side() == Side.BUY;
     }
 
     /** The instrument with the given symbol. Fails if there is none, or if its prices are not decimal numbers. */
@@ -93,11 +125,20 @@ public record NewOrder(
                 .postOnly(instructions.postOnly() ? Flag.YES : Flag.NO);
     }
 
-    /** Returns true if all fields are those with which an existing order was placed. */
+    /** Returns true if all fields are those with which an existing order was placed, on any connection. */
     public boolean matches(Order existing) {
+        Order.Amounts placed = existing.placed();
+        // The exchange calculates the quantity for an amount, and a missing stop price of a trailing stop.
+        boolean trails = options.trailingDistance() != 0 || options.trailingBps() != 0;
+        Order.Amounts sent = new Order.Amounts(
+                placed.price(),
+                options.amount() == 0 ? placed.quantity() : 0,
+                trails && amounts.stopPrice() == 0 ? 0 : placed.stopPrice(),
+                placed.displayQuantity());
         return existing.instrument().id() == instrument.id()
                 && existing.instructions().equals(instructions)
-                && existing.placed().equals(amounts)
+                && sent.equals(amounts)
+                && existing.options().withConnection(options.connectionId()).equals(options)
                 && existing.onArrival().equals(onArrival);
     }
 }

@@ -56,7 +56,8 @@ public final class Rejections {
             case INVALID_PRICE, PRICE_COLLAR, WOULD_TRADE -> "price";
             case INVALID_QUANTITY, MAX_ORDER_QUANTITY, MAX_POSITION, MAX_DAY_VOLUME, INSUFFICIENT_SHARES, CANNOT_FILL ->
                 "quantity";
-            case INVALID_STOP_PRICE -> "stopPrice";
+            case INVALID_STOP_LIMIT_PRICE -> "stopLimitPrice";
+            case INVALID_STOP_PRICE, INVALID_OCO -> "stopPrice";
             case INVALID_DISPLAY_QUANTITY -> "displayQuantity";
             case INVALID_MINIMUM_QUANTITY, BELOW_MINIMUM_QUANTITY -> "minimumQuantity";
             case INVALID_TIME_IN_FORCE -> "timeInForce";
@@ -68,7 +69,7 @@ public final class Rejections {
             case UNKNOWN_INSTRUMENT, PHASE_REFUSES_ORDERS, INSTRUMENT_DELISTED, INSTRUMENT_EXISTS, INVALID_SYMBOL ->
                 "symbol";
             case UNKNOWN_ORDER, NOT_THE_OWNER -> "id";
-            case INVALID_AMOUNT, AMOUNT_OVERFLOW -> "amount";
+            case INVALID_AMOUNT, INVALID_ORDER_AMOUNT, AMOUNT_OVERFLOW -> "amount";
             case DUPLICATE_REFERENCE, TRANSFER_REPEATED, INVALID_REFERENCE -> "reference";
             case INVALID_TRANSFER_STATE -> "state";
             case INVALID_PHASE -> "phase";

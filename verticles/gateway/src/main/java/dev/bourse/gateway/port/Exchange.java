@@ -2,6 +2,7 @@ package dev.bourse.gateway.port;
 
 import dev.bourse.gateway.order.CommittedAnswer;
 import io.vertx.core.Future;
+import java.util.List;
 
 /** Executes commands. */
 public interface Exchange {
@@ -12,4 +13,7 @@ public interface Exchange {
      * @param command an SBE message of the core's schema, with its header
      */
     Future<CommittedAnswer> submit(byte[] command);
+
+    /** Sends commands that the exchange applies in order and with no other command in between, or not at all. */
+    Future<List<CommittedAnswer>> submitTogether(List<byte[]> commands);
 }

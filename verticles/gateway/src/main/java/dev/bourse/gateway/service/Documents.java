@@ -30,7 +30,7 @@ public final class Documents {
                 .put("id", String.valueOf(order.id()))
                 .put("symbol", instrument.symbol())
                 .put("side", Fields.word(order.side()))
-                .put("orderType", Fields.word(order.type()))
+                .put("orderType", OptionDocuments.type(order))
                 .put("timeInForce", Fields.word(order.timeInForce()))
                 .put("postOnly", order.postOnly())
                 .put("quantity", instrument.lot().text(order.quantity()))
@@ -40,7 +40,11 @@ public final class Documents {
                 .put("creationTime", order.createdMicros())
                 .put("updateTime", order.updatedMicros());
         putPrice(json, "price", instrument, order.price());
-        return putReason(putTrading(putId(putStops(json, order), order.clientOrderId()), order), order.cancelReason());
+        OptionDocuments.putOptions(json, order, order.stopPrice());
+        if (order.isTriggered()) {
+            json.put("triggered", true);
+        }
+        return putReason(putTrading(putId(json, order.clientOrderId()), order), order.cancelReason());
     }
 
     /** An order in the answer to its own command. */
@@ -102,12 +106,7 @@ public final class Documents {
                 json.put("event", "cancelled")
                         .put("quantity", instrument.lot().text(cancelled.quantity()))
                         .put("reason", Fields.word(cancelled.reason()));
-            case AccountEvent.Replaced replaced ->
-                json.put("event", "replaced")
-                        .put("price", instrument.tick().text(replaced.price()))
-                        .put("quantity", instrument.lot().text(replaced.quantity()))
-                        .put("remainingQuantity", instrument.lot().text(replaced.remaining()))
-                        .put("keptPriority", replaced.keptPriority());
+            case AccountEvent.Replaced replaced -> replaced(json.put("event", "replaced"), replaced);
             case AccountEvent.Triggered triggered -> json.put("event", "triggered");
         };
     }
@@ -115,12 +114,22 @@ public final class Documents {
     private static JsonObject accepted(JsonObject json, AccountEvent.Accepted accepted) {
         Order order = accepted.order();
         ListedInstrument instrument = order.instrument();
-        json.put("orderType", Fields.word(order.type()))
+        json.put("orderType", OptionDocuments.type(order))
                 .put("timeInForce", Fields.word(order.timeInForce()))
                 .put("postOnly", order.postOnly())
                 .put("quantity", instrument.lot().text(accepted.quantity()));
         putPrice(json, "price", instrument, accepted.price());
-        return putStops(json, order);
+        return OptionDocuments.putOptions(json, order, order.firstStopPrice());
+    }
+
+    private static JsonObject replaced(JsonObject json, AccountEvent.Replaced replaced) {
+        ListedInstrument instrument = replaced.order().instrument();
+        putPrice(json, "price", instrument, replaced.amounts().price())
+                .put("quantity", instrument.lot().text(replaced.amounts().quantity()))
+                .put("remainingQuantity", instrument.lot().text(replaced.remaining()))
+                .put("keptPriority", replaced.keptPriority());
+        OptionDocuments.putStop(json, replaced.order(), replaced.amounts().stopPrice());
+        return replaced.automatic() ? json.put("automatic", true) : json;
     }
 
     /** An execution in a list of REST. */
@@ -205,7 +214,7 @@ public final class Documents {
         ListedInstrument instrument = executed.order().instrument();
         AccountEvent.Fill fill = executed.fill();
         return json.put("match", String.valueOf(executed.match()))
-                .put("orderType", Fields.word(executed.order().type()))
+                .put("orderType", OptionDocuments.type(executed.order()))
                 .put("price", instrument.tick().text(fill.price()))
                 .put("quantity", instrument.lot().text(fill.quantity()))
                 .put("remainingQuantity", instrument.lot().text(executed.remaining()))
@@ -225,23 +234,14 @@ public final class Documents {
                 : json;
     }
 
-    private static JsonObject putTrading(
-            JsonObject json, ListedInstrument instrument, long filled, long value, long fee) {
+    static JsonObject putTrading(JsonObject json, ListedInstrument instrument, long filled, long value, long fee) {
         json.put("value", instrument.quote().text(value))
                 .put("fee", instrument.quote().text(fee));
         return filled == 0 ? json : json.put("averagePrice", instrument.averagePrice(filled, value));
     }
 
-    private static JsonObject putPrice(JsonObject json, String name, ListedInstrument instrument, long ticks) {
+    static JsonObject putPrice(JsonObject json, String name, ListedInstrument instrument, long ticks) {
         return ticks == 0 ? json : json.put(name, instrument.tick().text(ticks));
-    }
-
-    private static JsonObject putStops(JsonObject json, Order order) {
-        ListedInstrument instrument = order.instrument();
-        if (order.displayQuantity() != 0) {
-            json.put("displayQuantity", instrument.lot().text(order.displayQuantity()));
-        }
-        return putPrice(json, "stopPrice", instrument, order.stopPrice());
     }
 
     private static JsonObject putReason(JsonObject json, @Nullable CancelReason reason) {

@@ -11,7 +11,6 @@ import dev.bourse.gateway.order.Commands;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.gateway.port.Exchange;
-import dev.bourse.gateway.port.ExchangeFailure;
 import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;
 import dev.bourse.shared.flow.Backoff;
@@ -26,11 +25,14 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -132,7 +134,7 @@ public final class ExchangeService implements Outputs.Consumer {
     /** Rejects a call while the model lacks outputs from before the gateway's start. */
     public void requireCurrent() {
         if (!isCurrent()) {
-            throw behind();
+            throw ExchangeProblems.behind();
         }
     }
 
@@ -143,6 +145,18 @@ public final class ExchangeService implements Outputs.Consumer {
 
     /** Sends a command. Completes on the gateway's context, and fails with the error for the client. */
     public Future<CommittedAnswer> submit(byte[] command) {
+        return send(1, () -> exchange.submit(command), CommittedAnswer::lastOutput);
+    }
+
+    /** Sends one or more commands that are applied with no other command in between. */
+    public Future<List<CommittedAnswer>> submitTogether(List<byte[]> group) {
+        return send(
+                group.size(),
+                () -> exchange.submitTogether(group),
+                all -> all.getLast().lastOutput());
+    }
+
+    private <T> Future<T> send(int count, Supplier<Future<T>> sending, ToLongFunction<T> lastOutput) {
         if (inFlight >= limits.maxInFlight()) {
             overloaded.increment();
             return Future.failedFuture(Problem.of(
@@ -150,18 +164,19 @@ public final class ExchangeService implements Outputs.Consumer {
                             "Too many commands are in flight. Nothing was executed, retry the request")
                     .retryAfter(1));
         }
-        inFlight++;
-        Promise<CommittedAnswer> promise = Promise.promise();
-        long timer = vertx.setTimer(limits.timeout().toMillis(), fired -> fail(promise, unknownOutcome()));
-        exchange.submit(command)
+        inFlight += count;
+        Promise<T> promise = Promise.promise();
+        long timer =
+                vertx.setTimer(limits.timeout().toMillis(), fired -> fail(promise, ExchangeProblems.unknownOutcome()));
+        sending.get()
                 .onComplete(result -> context.runOnContext(called -> {
-                    inFlight--;
+                    inFlight -= count;
                     vertx.cancelTimer(timer);
                     if (result.succeeded()) {
-                        answered = Math.max(answered, result.result().lastOutput());
+                        answered = Math.max(answered, lastOutput.applyAsLong(result.result()));
                         promise.tryComplete(result.result());
                     } else {
-                        fail(promise, error(result.cause()));
+                        fail(promise, ExchangeProblems.of(result.cause()));
                     }
                 }));
         return promise.future();
@@ -182,14 +197,14 @@ public final class ExchangeService implements Outputs.Consumer {
         }
         if (waiting.size() >= limits.maxInFlight()) {
             overloaded.increment();
-            return Future.failedFuture(behind());
+            return Future.failedFuture(ExchangeProblems.behind());
         }
         Promise<Void> promise = Promise.promise();
         Waiter entry = new Waiter(number, promise);
         waiting.add(entry);
         long timer = vertx.setTimer(limits.timeout().toMillis(), fired -> {
             waiting.remove(entry);
-            promise.tryFail(behind());
+            promise.tryFail(ExchangeProblems.behind());
         });
         return promise.future().onComplete(reached -> vertx.cancelTimer(timer));
     }
@@ -266,35 +281,10 @@ public final class ExchangeService implements Outputs.Consumer {
         failure = String.valueOf(cause.getMessage());
     }
 
-    private void fail(Promise<CommittedAnswer> promise, Throwable cause) {
+    private void fail(Promise<?> promise, Throwable cause) {
         boolean isFirst = promise.tryFail(cause);
         if (isFirst && cause instanceof Problem problem && problem.code() == ErrorCode.UNKNOWN_OUTCOME) {
             unanswered.increment();
         }
-    }
-
-    private static Throwable error(Throwable cause) {
-        if (!(cause instanceof ExchangeFailure failed)) {
-            return cause;
-        }
-        return failed.mayBeApplied()
-                ? unknownOutcome()
-                : Problem.of(
-                                ErrorCode.EXCHANGE_UNAVAILABLE,
-                                failed.getMessage() + ". Nothing was executed, retry the request")
-                        .retryAfter(1);
-    }
-
-    private static Problem unknownOutcome() {
-        return Problem.of(
-                        ErrorCode.UNKNOWN_OUTCOME,
-                        "The exchange did not answer in time, and may have executed the command. A retry with the"
-                                + " same clientOrderId or reference is executed at most once")
-                .retryAfter(1);
-    }
-
-    private static Problem behind() {
-        return Problem.of(ErrorCode.MODEL_BEHIND, "The gateway is behind the exchange. Retry the request")
-                .retryAfter(1);
     }
 }

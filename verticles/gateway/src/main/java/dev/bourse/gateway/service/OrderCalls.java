@@ -1,8 +1,11 @@
 package dev.bourse.gateway.service;
 
+import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
+import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.model.Step;
@@ -18,32 +21,71 @@ import dev.bourse.shared.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** Places, changes and cancels orders of the caller's own account. What an answer contains is committed. */
 public final class OrderCalls {
     private final ExchangeService exchange;
     private final AccountAccess accounts;
 
+    /** A command for the exchange, and how its answer becomes the reply. */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record Prepared(byte[] command, Function<CommittedAnswer, Future<Reply>> reply) {}
+
     public OrderCalls(ExchangeService exchange, AccountAccess accounts) {
         this.exchange = exchange;
         this.accounts = accounts;
     }
 
-    /** Registers the handlers of these calls. */
-    public void addTo(Calls calls) {
-        calls.put(Call.PLACE_ORDER, this::place)
-                .put(Call.REPLACE_ORDER, this::replace)
-                .put(Call.CANCEL_ORDER, this::cancel)
+    /** Registers the handlers of these calls. The rate limit counts the commands of a batch. */
+    public void addTo(Calls calls, Consumer<Principal> rateLimit) {
+        calls.put(Call.PLACE_ORDER, request -> execute(place(request, request.body())))
+                .put(Call.ORDER_BATCH, new OrderBatches(exchange, this, rateLimit)::answer)
+                .put(Call.PREVIEW_ORDER, this::preview)
+                .put(Call.CANCEL_AFTER, this::cancelAfter)
+                .put(
+                        Call.REPLACE_ORDER,
+                        request -> exchange.caughtUp()
+                                .compose(caughtUp -> execute(replace(request, request.parameters(), request.body()))))
+                .put(Call.CANCEL_ORDER, request -> execute(cancel(request, request.parameters())))
                 .put(Call.CANCEL_ORDERS, this::cancelOrders)
                 .put(
                         Call.CANCEL_ALL,
                         request -> cancelAll(exchange.commands().cancelAll(accounts.own(request.principal()))));
     }
 
-    private Future<Reply> place(Request request) {
+    private Future<Reply> execute(Prepared prepared) {
+        return exchange.submit(prepared.command()).compose(prepared.reply());
+    }
+
+    private Future<Reply> preview(Request request) {
         int account = accounts.own(request.principal());
-        NewOrder order = NewOrder.of(request.body(), exchange.model());
-        return exchange.submit(exchange.commands().place(account, order)).compose(answer -> {
+        NewOrder order = NewOrder.of(request.body(), exchange.model(), request.connectionId());
+        return exchange.submit(exchange.commands().preview(account, order))
+                .map(answer -> Reply.ok(OptionDocuments.preview(order, answer)));
+    }
+
+    private Future<Reply> cancelAfter(Request request) {
+        int account = accounts.own(request.principal());
+        long seconds = request.body().whole("seconds", 0, Integer.MAX_VALUE);
+        return exchange.execute(exchange.commands().cancelAfter(account, seconds))
+                .map(answer -> {
+                    CancelTimerSetDecoder timer = new CancelTimerSetDecoder()
+                            .wrapAndApplyHeader(
+                                    new UnsafeBuffer(answer.messages()),
+                                    answer.lastOf(CancelTimerSetDecoder.TEMPLATE_ID),
+                                    new MessageHeaderDecoder());
+                    JsonObject json = new JsonObject().put("time", timer.timestamp());
+                    return Reply.ok(seconds == 0 ? json : json.put("cancelTime", timer.cancelTime()));
+                });
+    }
+
+    Prepared place(Request request, Fields body) {
+        int account = accounts.own(request.principal());
+        NewOrder order = NewOrder.of(body, exchange.model(), request.connectionId());
+        return new Prepared(exchange.commands().place(account, order), answer -> {
             boolean duplicate = CommandOutcome.of(answer, 0)
                     .rejection()
                     .filter(reason -> reason == RejectReason.DUPLICATE_CLIENT_ORDER_ID)
@@ -75,7 +117,7 @@ public final class OrderCalls {
 
     private Future<Reply> created(NewOrder order, CommittedAnswer answer) {
         CommandOutcome outcome = CommandOutcome.of(answer, 0);
-        throwIfRejected(outcome, order.instrument(), order.instructions().side() == Side.BUY);
+        throwIfRejected(outcome, order.instrument(), order.isBuy());
         return answer.complete()
                 ? Future.succeededFuture(
                         Reply.created(Documents.order(outcome, order.instrument(), answer.lastOutput())))
@@ -83,32 +125,28 @@ public final class OrderCalls {
     }
 
     /** The answer comes from the read model, which also has earlier executions of the order. */
-    private Future<Reply> replace(Request request) {
+    Prepared replace(Request request, Fields parameters, Fields body) {
         int account = accounts.own(request.principal());
-        OrderReference name = OrderReference.of(request.parameters(), "id");
-        Fields body = request.body();
-        return exchange.caughtUp().compose(caughtUp -> {
-            Order order = accounts.order(account, name);
-            Step tick = order.instrument().tick();
-            byte[] command = exchange.commands()
-                    .replace(
-                            account,
-                            order.id(),
-                            body.steps("price", tick),
-                            body.steps("quantity", order.instrument().lot()),
-                            body.steps("stopPrice", tick));
-            return exchange.submit(command).compose(answer -> {
-                throwIfRejected(CommandOutcome.of(answer, order.id()), order.instrument(), order.side() == Side.BUY);
-                return fromModel(order.id(), answer).map(Reply::ok);
-            });
+        Order order = accounts.order(account, OrderReference.of(parameters, "id"));
+        Step tick = order.instrument().tick();
+        byte[] command = exchange.commands()
+                .replace(
+                        account,
+                        order.id(),
+                        body.steps("price", tick),
+                        body.steps("quantity", order.instrument().lot()),
+                        body.steps("stopPrice", tick));
+        return new Prepared(command, answer -> {
+            throwIfRejected(CommandOutcome.of(answer, order.id()), order.instrument(), order.side() == Side.BUY);
+            return fromModel(order.id(), answer).map(Reply::ok);
         });
     }
 
     /** Does not wait for the read model, because a cancellation is final. */
-    private Future<Reply> cancel(Request request) {
+    Prepared cancel(Request request, Fields parameters) {
         int account = accounts.own(request.principal());
-        OrderReference name = OrderReference.of(request.parameters(), "id");
-        return exchange.submit(exchange.commands().cancel(account, name)).compose(answer -> {
+        OrderReference name = OrderReference.of(parameters, "id");
+        return new Prepared(exchange.commands().cancel(account, name), answer -> {
             CommandOutcome outcome = CommandOutcome.of(answer, name.id());
             throwIfRejected(outcome);
             Optional<ListedInstrument> instrument = exchange.model().instrument(outcome.instrumentId());

@@ -11,5 +11,11 @@ import dev.bourse.shared.http.limit.Address;
  * @param address the client's address
  * @param parameters of path and query, all as text
  * @param body the fields of the body
+ * @param connectionId the WebSocket connection if it cancels its orders on disconnect, otherwise 0
  */
-public record Request(Principal principal, Address address, Fields parameters, Fields body) {}
+public record Request(Principal principal, Address address, Fields parameters, Fields body, long connectionId) {
+    /** A call whose orders do not depend on a connection. */
+    public Request(Principal principal, Address address, Fields parameters, Fields body) {
+        this(principal, address, parameters, body, 0);
+    }
+}

@@ -40,6 +40,7 @@ public final class Sockets implements SocketServer.Service<Client> {
     private final RateLimiter rateLimiter;
     private final Clock clock;
     private final Duration loginTimeout;
+    private final CancelOnDisconnect cancelOnDisconnect;
     private final Map<Integer, Set<Client>> subscribers = new HashMap<>();
 
     /** @param loginTimeout time for a client to authenticate */
@@ -58,6 +59,7 @@ public final class Sockets implements SocketServer.Service<Client> {
         this.rateLimiter = rateLimiter;
         this.clock = clock;
         this.loginTimeout = loginTimeout;
+        cancelOnDisconnect = new CancelOnDisconnect(exchange, clock);
         exchange.listen(this::onEvent);
         exchange.onReplaced(() -> List.copyOf(subscribers.values())
                 .forEach(subscribed -> List.copyOf(subscribed).forEach(Client::endSubscription)));
@@ -70,6 +72,7 @@ public final class Sockets implements SocketServer.Service<Client> {
 
     @Override
     public void admit(Client client) {
+        cancelOnDisconnect.received(client);
         rateLimiter.admit(client.address());
         rateLimiter.admit(client.principal());
     }
@@ -81,9 +84,10 @@ public final class Sockets implements SocketServer.Service<Client> {
             case "login" -> Future.succeededFuture(logIn(client, message));
             case "subscribe" -> subscribe(client, message);
             case "unsubscribe" -> {
-                disconnected(client);
+                unsubscribe(client);
                 yield Future.succeededFuture(Reply.ok(new JsonObject()));
             }
+            case "cancel-on-disconnect" -> cancelOnDisconnect(client, message);
             case "call" -> call(client, message);
             default -> throw new IllegalStateException("the contract has a message without a handler: " + type);
         };
@@ -101,11 +105,26 @@ public final class Sockets implements SocketServer.Service<Client> {
         } else {
             client.sendHeartbeat(nowMillis);
         }
+        cancelOnDisconnect.check(client, nowMillis);
     }
 
-    /** Removes the client's subscription. */
+    /** Removes the client's subscription, and cancels its orders if it asked for that. */
     @Override
     public void disconnected(Client client) {
+        unsubscribe(client);
+        cancelOnDisconnect.disconnected(client);
+    }
+
+    private Future<Reply> cancelOnDisconnect(Client client, Fields message) {
+        Call.CANCEL_AFTER.check(client.principal());
+        exchange.requireCurrent();
+        long seconds = message.whole("seconds", 5, 300, 10);
+        return cancelOnDisconnect
+                .start(client, events.account(client.principal()).id(), seconds)
+                .map(started -> Reply.ok(new JsonObject().put("seconds", seconds)));
+    }
+
+    private void unsubscribe(Client client) {
         client.unsubscribe();
         subscribers.values().forEach(subscribed -> subscribed.remove(client));
         subscribers.values().removeIf(Set::isEmpty);
@@ -166,7 +185,11 @@ public final class Sockets implements SocketServer.Service<Client> {
         return calls.answer(
                 call,
                 new Request(
-                        client.principal(), client.address(), message.fields("parameters"), message.fields("body")));
+                        client.principal(),
+                        client.address(),
+                        message.fields("parameters"),
+                        message.fields("body"),
+                        cancelOnDisconnect.connectionId(client)));
     }
 
     private void onEvent(AccountEvent event) {

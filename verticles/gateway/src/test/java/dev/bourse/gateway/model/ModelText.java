@@ -85,7 +85,11 @@ final class ModelText {
         return order.id() + " " + order.clientOrderId() + " " + order.account() + " "
                 + order.instrument().id() + " " + order.side() + " " + order.price() + " " + order.remaining() + " "
                 + order.filled() + " " + order.held + " " + order.displayQuantity() + " " + order.postOnly() + " "
-                + order.timeInForce();
+                + order.timeInForce() + " " + order.options().parentId() + " "
+                + order.options().takeProfitPrice()
+                + (order.isTriggered()
+                        ? " 0 0"
+                        : " " + order.stopPrice() + " " + order.stopLimitPrice(order.stopPrice()));
     }
 
     private static List<Account> accounts(ReadModel model) {

@@ -12,6 +12,7 @@ import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.protocol.TransferState;
+import dev.bourse.exchange.simulation.RandomOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -30,6 +31,7 @@ final class TradedExchange {
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
     private final CommandWriter writer = new CommandWriter(buffer);
+    private final RandomOptions options = new RandomOptions(buffer);
     final List<byte[]> outputs = new ArrayList<>();
     private final Random random;
     private static final long NONE = PlaceOrderEncoder.priceNullValue();
@@ -125,7 +127,7 @@ final class TradedExchange {
                 .stopPrice(stops ? 90L + random.nextInt(20) : NONE)
                 .displayQuantity(random.nextInt(5) == 0 ? 1 + random.nextLong(quantity) : NONE)
                 .expireTime(force == TimeInForce.GTD ? now + 1 + random.nextInt(5_000_000) : NONE);
-        send(CommandWriter.PLACE);
+        send(options.add(CommandWriter.PLACE, random));
     }
 
     private void send(int length) {

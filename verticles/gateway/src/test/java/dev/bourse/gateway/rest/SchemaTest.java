@@ -104,9 +104,9 @@ class SchemaTest {
         {"symbol":"A","side":"buy","type":"limit","quantity":1}\
         |type|unknown-field|\
         The field type is unknown, allowed are [symbol, side, orderType,
-        {"symbol":"A","side":"buy","orderType":"limit"}\
-        |quantity|missing-field|\
-        quantity is missing, required are [symbol, side, orderType, quantity]
+        {"symbol":"A","side":"buy"}\
+        |orderType|missing-field|\
+        orderType is missing, required are [symbol, side, orderType]
         {"symbol":"","side":"buy","orderType":"limit","quantity":1}\
         |symbol|invalid-field|\
         symbol is 0 characters long, allowed is 1 to 16 characters

@@ -11,6 +11,7 @@ import dev.bourse.exchange.protocol.PlaceOrderEncoder;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.exchange.simulation.RandomOptions;
 import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -26,6 +27,7 @@ public final class RandomMarket {
     public final ExchangeCore core = new ExchangeCore(64);
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
     private final CommandWriter writer = new CommandWriter(buffer);
+    private final RandomOptions options = new RandomOptions(buffer);
     private final SplittableRandom random;
     private static final long NONE = PlaceOrderEncoder.priceNullValue();
 
@@ -139,7 +141,7 @@ public final class RandomMarket {
                 .stopPrice(stops ? price() : NONE)
                 .displayQuantity(iceberg ? 1 + random.nextLong(quantity) : NONE)
                 .expireTime(tif == TimeInForce.GTD ? now + 1 + random.nextInt(500_000) : NONE);
-        return CommandWriter.PLACE;
+        return options.add(CommandWriter.PLACE, random);
     }
 
     private long price() {

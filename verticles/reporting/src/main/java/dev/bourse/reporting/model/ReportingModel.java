@@ -7,6 +7,7 @@ import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
 import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
 import dev.bourse.exchange.protocol.Side;
@@ -19,9 +20,6 @@ import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.exchange.state.OutputListener;
-import java.util.HashMap;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -45,7 +43,7 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
     long since;
 
     private final OutputDecoder decoder = new OutputDecoder(this);
-    private final Map<Enum<?>, String> words = new HashMap<>();
+    private final Words words = new Words();
     private final LastOutputHash last = new LastOutputHash();
     /** Whether the next output is the last one in the database, which is compared. */
     private boolean compares;
@@ -173,9 +171,9 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
                 .put(event.accountId())
                 .put(event.assetId())
                 .put(amount)
-                .put(word(event.transferType()))
+                .put(words.of(event.transferType()))
                 .put(event.reference())
-                .put(word(event.state()))
+                .put(words.of(event.state()))
                 .put(event.transferId())
                 .put(event.correctedId())
                 .put(event.reason());
@@ -189,13 +187,20 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
         ReportedOrder order = new ReportedOrder(
                 batch.time(), event.orderId(), event.accountId(), event.instrumentId(), event.side() == Side.BUY);
         BestPrices prices = instrument(order.instrument).prices();
-        order.type = word(event.orderType());
+        order.type = words.of(event.orderType());
         order.price = event.price();
         order.quantity = event.quantity();
         order.bid = prices.bid();
         order.ask = prices.ask();
         orders.put(order.id, order);
         batch.accept(order);
+    }
+
+    @Override
+    public void onOrderOptionsSet(OrderOptionsSetDecoder event) {
+        if (event.ocoStopPrice() != 0) {
+            changed(event.orderId()).type = Words.OCO;
+        }
     }
 
     @Override
@@ -219,7 +224,7 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
 
     @Override
     public void onOrderCancelled(OrderCancelledDecoder event) {
-        end(changed(event.orderId()), word(event.reason()));
+        end(changed(event.orderId()), words.of(event.reason()));
     }
 
     @Override
@@ -264,7 +269,7 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
                 .put(second ? openMatchAccount : 0)
                 .put(event.instrumentId())
                 .put(buy)
-                .put(word(event.liquidity()))
+                .put(words.of(event.liquidity()))
                 .put(event.price())
                 .put(event.quantity())
                 .put(event.value())
@@ -288,11 +293,5 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
                 orders.get(id), () -> "output " + number + " names order " + id + ", which is not open");
         batch.change(order);
         return order;
-    }
-
-    /** The name of a constant in the protocol, such as {@code stop-limit}. */
-    private String word(Enum<?> constant) {
-        return words.computeIfAbsent(
-                constant, of -> of.name().toLowerCase(Locale.ROOT).replace('_', '-'));
     }
 }

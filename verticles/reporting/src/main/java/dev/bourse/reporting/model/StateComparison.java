@@ -75,6 +75,7 @@ final class StateComparison implements ExchangeStateVisitor {
             model.orders.put(of.id(), order);
         }
         prices.remove(order);
+        order.type = of.options().isOco() ? Words.OCO : order.type;
         order.price = of.price();
         order.filled = of.filled();
         order.quantity = of.filled() + of.remaining();

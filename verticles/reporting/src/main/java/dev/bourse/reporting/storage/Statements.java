@@ -41,7 +41,7 @@ final class Statements {
     static final String PUT_ORDERS = ADD_ORDERS + """
         ON CONFLICT (created, id) DO UPDATE SET price = excluded.price, quantity = excluded.quantity,
           filled = excluded.filled, value = excluded.value, resting = excluded.resting, ended = excluded.ended,
-          reason = excluded.reason\
+          reason = excluded.reason, type = excluded.type\
         """;
 
     static final String ADD_EXECUTIONS = """

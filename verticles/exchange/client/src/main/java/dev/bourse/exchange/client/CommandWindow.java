@@ -21,6 +21,8 @@ final class CommandWindow {
     static final int MAX_LENGTH = 256;
     /** Maximum number of unanswered commands. The sequencer stores as many answers for each client. */
     static final int MAX_SIZE = 8_192;
+    /** Maximum number of commands that stay together in one batch. */
+    static final int MAX_GROUP = 20;
 
     private static final int PREFIX = MessageHeaderEncoder.ENCODED_LENGTH + CommandBatchEncoder.BLOCK_LENGTH;
     /** Bytes of the ring for each command. If commands are longer, fewer fit. */
@@ -37,6 +39,8 @@ final class CommandWindow {
     private final long[] starts;
 
     private final int[] lengths;
+    /** Room that a command needs in a batch. The first command of a group claims all of it, and the others none. */
+    private final int[] claims;
     /**
      * Kept apart from the commands' bytes. An answer then does not read these bytes, which have left the cache by that
      * time.
@@ -75,11 +79,16 @@ final class CommandWindow {
         commands = new UnsafeBuffer(new byte[Math.max(size * AVERAGE_LENGTH, 4 * MAX_LENGTH)]);
         starts = new long[size];
         lengths = new int[size];
+        claims = new int[size];
         correlationIds = new long[size];
         deadlines = new long[size];
         states = new byte[size];
         Arrays.fill(states, DONE);
-        batch = new UnsafeBuffer(new byte[Math.max(batchBytes, PREFIX + MAX_LENGTH)]);
+        batch = new UnsafeBuffer(new byte[Math.max(batchBytes, PREFIX + MAX_GROUP * MAX_LENGTH)]);
+    }
+
+    long clientId() {
+        return clientId;
     }
 
     /** Returns whether there is no room for another command. */
@@ -114,11 +123,28 @@ final class CommandWindow {
         end = start + length;
         starts[slot] = start;
         lengths[slot] = length;
+        claims[slot] = length;
         correlationIds[slot] = Messages.correlationOfCommand(command, offset, length);
         deadlines[slot] = deadline;
         states[slot] = WAITING;
         open++;
         return next++;
+    }
+
+    /** Adds up to {@value #MAX_GROUP} commands that stay in one batch. Adds none and returns false without room. */
+    boolean addGroup(DirectBuffer group, int offset, int length, long deadline) {
+        int groupEnd = offset + length;
+        // One more length for the bytes that are skipped at the end of the ring, and one because isFull expects the
+        // longest command.
+        long needed = (first < next ? end - starts[slot(first)] : 0) + length + 2L * MAX_LENGTH;
+        if (next - first + Messages.count(group, offset, groupEnd) > mask + 1 || needed > commands.capacity()) {
+            return false;
+        }
+        for (int at = offset; at < groupEnd; at += Messages.lengthAt(group, at, groupEnd)) {
+            long sequence = add(group, at, Messages.lengthAt(group, at, groupEnd), deadline);
+            claims[slot(sequence)] = at == offset ? length : 0;
+        }
+        return true;
     }
 
     /** Builds the next batch. Returns its length, or 0 if no command is due. */
@@ -138,7 +164,7 @@ final class CommandWindow {
             int slot = slot(sequence);
             boolean skip = states[slot] == EXPIRED;
             int length = skip ? Messages.HEADER : lengths[slot];
-            if (filled + length > batch.capacity() || (filled + length > batchBytes && batchCount > 0)) {
+            if (claims[slot] != 0 && filled + claims[slot] > batchBytes && batchCount > 0) {
                 break;
             }
             if (skip || starts[slot] != copyEnd || at(copyEnd) == 0) {

@@ -1,15 +1,19 @@
 package dev.bourse.exchange.client;
 
 import io.aeron.Aeron;
+import java.io.ByteArrayOutputStream;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
@@ -20,12 +24,19 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  * <p>Commands wait in a bounded queue. If it is full, {@link #send} returns false and the command is not sent.
  */
 public final class ExchangeClient implements AutoCloseable {
+    /** Maximum number of commands for {@link #sendTogether}. */
+    public static final int MAX_TOGETHER = CommandWindow.MAX_GROUP;
+
     private static final int COMMAND = 1;
+    private static final int GROUP = 2;
     private static final int MAX_COMMANDS_A_POLL = 256;
 
     private final SequencerSession session;
     private final ManyToOneRingBuffer queue;
     private final AgentRunner runner;
+    /** A larger group might never fit into the window. */
+    private final int maxTogether;
+
     private final AtomicLong pushedBack = new AtomicLong();
     private volatile boolean connected;
 
@@ -43,6 +54,7 @@ public final class ExchangeClient implements AutoCloseable {
     }
 
     private ExchangeClient(Aeron aeron, ClientOptions options, int queueBytes, AnswerListener listener) {
+        maxTogether = Math.clamp(options.window() / 4, 1, MAX_TOGETHER);
         session = new SequencerSession(aeron, options, listener);
         queue = new ManyToOneRingBuffer(new UnsafeBuffer(BufferUtil.allocateDirectAligned(
                 queueBytes + RingBufferDescriptor.TRAILER_LENGTH, BitUtil.CACHE_LINE_LENGTH)));
@@ -61,11 +73,38 @@ public final class ExchangeClient implements AutoCloseable {
      * @throws IllegalArgumentException if the command is longer than 256 bytes
      */
     public boolean send(DirectBuffer command, int offset, int length) {
+        checkLength(length);
+        return enqueue(COMMAND, command, offset, length);
+    }
+
+    /**
+     * Queues commands that become one entry of the log. The core applies them in order, at the same time, and with no
+     * other command in between. Each has its own answer. Thread-safe.
+     *
+     * @return false if the queue is full and no command was queued
+     * @throws IllegalArgumentException if there are too many commands, or if one is longer than 256 bytes
+     */
+    public boolean sendTogether(List<byte[]> commands) {
+        if (commands.size() > maxTogether) {
+            throw new IllegalArgumentException(commands.size() + " commands, allowed are at most " + maxTogether);
+        }
+        ByteArrayOutputStream group = new ByteArrayOutputStream();
+        for (byte[] command : commands) {
+            checkLength(command.length);
+            group.writeBytes(command);
+        }
+        return enqueue(GROUP, new UnsafeBuffer(group.toByteArray()), 0, group.size());
+    }
+
+    private static void checkLength(int length) {
         if (length > CommandWindow.MAX_LENGTH) {
             throw new IllegalArgumentException(
                     "command has " + length + " bytes, allowed are at most " + CommandWindow.MAX_LENGTH);
         }
-        boolean taken = queue.write(COMMAND, command, offset, length);
+    }
+
+    private boolean enqueue(int type, DirectBuffer bytes, int offset, int length) {
+        boolean taken = queue.write(type, bytes, offset, length);
         if (!taken) {
             pushedBack.incrementAndGet();
         }
@@ -88,19 +127,19 @@ public final class ExchangeClient implements AutoCloseable {
         CloseHelper.close(runner);
     }
 
-    private final class Loop implements Agent {
+    private final class Loop implements Agent, ControlledMessageHandler {
+        /** Commands stay in the queue until the window has room. */
+        @Override
+        public Action onMessage(int type, MutableDirectBuffer buffer, int index, int length) {
+            boolean taken = type == GROUP
+                    ? session.sendTogether(buffer, index, length)
+                    : session.send(buffer, index, length) != SequencerSession.BACK_PRESSURE;
+            return taken ? Action.CONTINUE : Action.ABORT;
+        }
+
         @Override
         public int doWork() {
-            // Check the window first. A command that has left the queue cannot be put back.
-            int work = 0;
-            while (work < MAX_COMMANDS_A_POLL && session.hasRoom()) {
-                int read = queue.read((type, buffer, index, length) -> session.send(buffer, index, length), 1);
-                if (read == 0) {
-                    break;
-                }
-                work += read;
-            }
-            work += session.poll();
+            int work = queue.controlledRead(this, MAX_COMMANDS_A_POLL) + session.poll();
             connected = session.isConnected();
             return work;
         }

@@ -40,7 +40,6 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final RefusedDecoder refused = new RefusedDecoder();
     private final long answerTimeoutNanos;
-    private long clientId;
     private CommandWindow window;
     private AeronCluster.@Nullable AsyncConnect connecting;
     private @Nullable AeronCluster cluster;
@@ -60,8 +59,7 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
         this.aeron = aeron;
         this.options = options;
         this.listener = listener;
-        clientId = newClientId();
-        window = new CommandWindow(clientId, options.window(), options.batchBytes());
+        window = newWindow(options);
         answerTimeoutNanos = options.answerTimeout().toNanos();
     }
 
@@ -72,13 +70,17 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
      * @throws IllegalArgumentException if the bytes are not one message of at most 256 bytes
      */
     public long send(DirectBuffer command, int offset, int length) {
-        if (window.isFull()) {
-            return BACK_PRESSURE;
-        }
-        if (window.open() == 0) {
-            clock = System.nanoTime();
-        }
-        return window.add(command, offset, length, clock + answerTimeoutNanos);
+        return window.isFull() ? BACK_PRESSURE : window.add(command, offset, length, deadline());
+    }
+
+    /** Queues commands for one entry of the log. Returns false if too many commands are unanswered. */
+    boolean sendTogether(DirectBuffer commands, int offset, int length) {
+        return window.addGroup(commands, offset, length, deadline());
+    }
+
+    private long deadline() {
+        clock = window.open() == 0 ? System.nanoTime() : clock;
+        return clock + answerTimeoutNanos;
     }
 
     /** Sends due commands, receives answers, and connects again if necessary. Returns the amount of work done. */
@@ -176,7 +178,7 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
                 return;
             }
             long sequence = answer.sequence();
-            if (answer.clientId() == clientId) {
+            if (answer.clientId() == window.clientId()) {
                 long correlationId = window.first() <= sequence ? window.correlationOf(sequence) : 0;
                 if (window.answered(sequence)) {
                     listener.onAnswer(correlationId, answer);
@@ -235,12 +237,11 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
             return 0;
         }
         try {
-            AeronCluster.AsyncConnect attempt = connecting;
-            if (attempt == null) {
+            if (connecting == null) {
                 connecting = AeronCluster.asyncConnect(options.context(aeron, this, egressStream));
                 return 1;
             }
-            AeronCluster session = attempt.poll();
+            AeronCluster session = connecting.poll();
             if (session == null) {
                 return 0;
             }
@@ -288,12 +289,12 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
         state = "the sequencer rejected a batch: " + refusal + ", expected sequence " + refused.expectedSequence();
         if (refusal == Refusal.UNKNOWN_CLIENT) {
             expireAll("the sequencer has no session of this client");
-            clientId = newClientId();
-            window = new CommandWindow(clientId, options.window(), options.batchBytes());
+            window = newWindow(options);
         }
     }
 
-    private static long newClientId() {
-        return ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+    private static CommandWindow newWindow(ClientOptions options) {
+        long clientId = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+        return new CommandWindow(clientId, options.window(), options.batchBytes());
     }
 }

@@ -30,6 +30,29 @@ class CommandWindowTest {
     private final CommandWindow window = new CommandWindow(CLIENT, 4, PREFIX + 3 * TICK);
 
     @Test
+    @DisplayName("A group is never split, also if it is sent again, and is added as a whole or not at all")
+    void keepsAGroupTogether() {
+        UnsafeBuffer group = new UnsafeBuffer(new byte[3 * TICK]);
+        for (int i = 0; i < 3; i++) {
+            group.putBytes(i * TICK, command, 0, tick(21 + i));
+        }
+        add(11);
+        assertThat(window.addGroup(group, 0, 3 * TICK, NEVER)).isTrue();
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            window.sendAgain();
+            assertThat(batch()).isEqualTo("from 1 answered below 1: 11");
+            window.sent();
+            assertThat(batch()).isEqualTo("from 2 answered below 1: 21 22 23");
+            window.sent();
+        }
+
+        window.answered(1);
+        assertThat(window.addGroup(group, 0, 2 * TICK, NEVER)).isFalse();
+        assertThat(batch()).isEqualTo("nothing");
+    }
+
+    @Test
     @DisplayName("Due commands are sent in one batch up to its maximum size, and the rest in the next")
     void splitsCommandsIntoBatches() {
         add(11, 12, 13, 14);

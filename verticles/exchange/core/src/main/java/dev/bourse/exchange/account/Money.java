@@ -69,4 +69,10 @@ public final class Money {
         long sum = value + fee(value, bps, rest);
         return sum > MAX || sum < 0 ? OVERFLOW : sum;
     }
+
+    /** Returns the highest value that, with its fee, does not exceed an amount of 0 to {@link #MAX}. */
+    public static long withoutFee(long amount, int bps) {
+        int withFee = FULL_BPS + bps;
+        return amount / withFee * FULL_BPS + ((amount % withFee + 1) * FULL_BPS - 1) / withFee;
+    }
 }

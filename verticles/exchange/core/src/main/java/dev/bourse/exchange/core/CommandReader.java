@@ -20,12 +20,14 @@ import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OpenAccountDecoder;
 import dev.bourse.exchange.protocol.OverrideDayDecoder;
 import dev.bourse.exchange.protocol.PlaceOrderDecoder;
+import dev.bourse.exchange.protocol.PlaceOrderWithOptionsDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.ReplaceOrderDecoder;
 import dev.bourse.exchange.protocol.ScheduleTransitionDecoder;
 import dev.bourse.exchange.protocol.SetAccountLimitsDecoder;
 import dev.bourse.exchange.protocol.SetApprovalLimitDecoder;
 import dev.bourse.exchange.protocol.SetCalendarDecoder;
+import dev.bourse.exchange.protocol.SetCancelTimerDecoder;
 import dev.bourse.exchange.protocol.SetCapacitiesDecoder;
 import dev.bourse.exchange.protocol.SetFeesDecoder;
 import dev.bourse.exchange.protocol.SetInstrumentLimitsDecoder;
@@ -50,6 +52,7 @@ final class CommandReader {
     private final OrderCommands orders;
     private final MassCancels massCancels;
     private final Markets markets;
+    private final CancelTimers cancelTimers;
     private final CommandOutputs outputs;
     private final CommandOutputs.StateHashing hashing;
 
@@ -74,6 +77,8 @@ final class CommandReader {
     private final HashBookDecoder hashBook = new HashBookDecoder();
     private final DelistInstrumentDecoder delistInstrument = new DelistInstrumentDecoder();
     private final PlaceOrderDecoder placeOrder = new PlaceOrderDecoder();
+    private final PlaceOrderWithOptionsDecoder placeOrderWithOptions = new PlaceOrderWithOptionsDecoder();
+    private final SetCancelTimerDecoder setCancelTimer = new SetCancelTimerDecoder();
     private final ReplaceOrderDecoder replaceOrder = new ReplaceOrderDecoder();
     private final CancelOrderDecoder cancelOrder = new CancelOrderDecoder();
     private final CancelAllOfAccountDecoder cancelAllOfAccount = new CancelAllOfAccountDecoder();
@@ -92,6 +97,7 @@ final class CommandReader {
         orders = new OrderCommands(state);
         massCancels = new MassCancels(state);
         markets = state.markets;
+        cancelTimers = state.cancelTimers;
         this.outputs = outputs;
         this.hashing = hashing;
     }
@@ -128,6 +134,18 @@ final class CommandReader {
                 orders.cancel(cancelOrder.wrap(buffer, at, blockLength, version), subject);
             case ReplaceOrderDecoder.TEMPLATE_ID ->
                 orders.replace(replaceOrder.wrap(buffer, at, blockLength, version), subject);
+            default -> readOptions(buffer, at, templateId, blockLength, version, subject);
+        };
+    }
+
+    /** Executes a command about options of orders. */
+    private RejectReason readOptions(
+            DirectBuffer buffer, int at, int templateId, int blockLength, int version, CommandSubject subject) {
+        return switch (templateId) {
+            case PlaceOrderWithOptionsDecoder.TEMPLATE_ID ->
+                orders.place(placeOrderWithOptions.wrap(buffer, at, blockLength, version), subject);
+            case SetCancelTimerDecoder.TEMPLATE_ID ->
+                cancelTimers.set(setCancelTimer.wrap(buffer, at, blockLength, version), subject);
             default -> readRare(buffer, at, templateId, blockLength, version, subject);
         };
     }
@@ -224,6 +242,8 @@ final class CommandReader {
             case PlaceOrderDecoder.TEMPLATE_ID -> PlaceOrderDecoder.BLOCK_LENGTH;
             case CancelOrderDecoder.TEMPLATE_ID -> CancelOrderDecoder.BLOCK_LENGTH;
             case ReplaceOrderDecoder.TEMPLATE_ID -> ReplaceOrderDecoder.BLOCK_LENGTH;
+            case PlaceOrderWithOptionsDecoder.TEMPLATE_ID -> PlaceOrderWithOptionsDecoder.BLOCK_LENGTH;
+            case SetCancelTimerDecoder.TEMPLATE_ID -> SetCancelTimerDecoder.BLOCK_LENGTH;
             case OpenAccountDecoder.TEMPLATE_ID -> OpenAccountDecoder.BLOCK_LENGTH;
             case ChangeKycDecoder.TEMPLATE_ID -> ChangeKycDecoder.BLOCK_LENGTH;
             case CloseAccountDecoder.TEMPLATE_ID -> CloseAccountDecoder.BLOCK_LENGTH;

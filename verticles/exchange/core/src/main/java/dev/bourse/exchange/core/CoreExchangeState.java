@@ -4,6 +4,7 @@ import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderImage;
 import dev.bourse.exchange.matching.Side;
+import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.TimeInForce;
@@ -160,7 +161,8 @@ final class CoreExchangeState implements ExchangeState {
                 image.hidden,
                 image.filled,
                 orders.held(number),
-                image.postOnly);
+                image.postOnly,
+                orders.hasOptions(number) ? state.contingent.get(number).options.copy() : OrderOptions.NONE);
     }
 
     /**

@@ -17,7 +17,7 @@ import dev.bourse.exchange.snapshot.StateWriter;
  */
 final class CoreImage {
     /** Version of the format. Increase it with every change of the format, or of the hash of the same state. */
-    static final int VERSION = 6;
+    static final int VERSION = 7;
 
     private static final int NO_PHASE = Phase.values().length;
 
@@ -46,6 +46,8 @@ final class CoreImage {
         for (int i = 0; i < state.instruments.count(); i++) {
             saveInstrument(state.instruments.at(i), out);
         }
+        state.contingent.save(out);
+        state.cancelTimers.save(out);
     }
 
     void load(StateReader in) {
@@ -69,6 +71,8 @@ final class CoreImage {
             state.instruments.add(loaded);
             state.phases.loaded(loaded);
         }
+        state.contingent.load(in, state.instruments);
+        state.cancelTimers.load(in);
     }
 
     private void saveInstrument(Instrument instrument, StateWriter out) {

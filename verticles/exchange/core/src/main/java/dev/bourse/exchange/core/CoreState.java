@@ -24,6 +24,9 @@ final class CoreState {
     final Transfers transfers;
     final OrderRecords orders;
     final Expiries expiries;
+    final ContingentOrders contingent;
+    final Contingencies contingencies = new Contingencies(this);
+    final CancelTimers cancelTimers;
     final Settlement settlement;
     final Markets markets;
     final Phases phases = new Phases(this);
@@ -37,6 +40,8 @@ final class CoreState {
         store = OrderStore.numbered(expectedOrders, OrderRecords.NUMBER_BITS);
         orders = new OrderRecords(accounts, clientOrderIds, store, expectedOrders);
         expiries = new Expiries(orders);
+        contingent = new ContingentOrders(orders);
+        cancelTimers = new CancelTimers(this);
         settlement = new Settlement(this, new OrderMoney(this));
         markets = new Markets(this);
         store.setMaxOrders(capacities.orders());
@@ -44,7 +49,7 @@ final class CoreState {
 
     /** Returns the time of the next change that needs no command, or {@link Long#MAX_VALUE}. */
     long nextMoment() {
-        return Math.min(expiries.first(), Math.min(markets.first(), phases.first()));
+        return Math.min(Math.min(expiries.first(), cancelTimers.first()), Math.min(markets.first(), phases.first()));
     }
 
     /**

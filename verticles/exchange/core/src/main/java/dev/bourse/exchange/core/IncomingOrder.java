@@ -1,6 +1,7 @@
 package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.matching.TimeInForce;
+import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.exchange.risk.Exposures;
 
 /**
@@ -9,20 +10,26 @@ import dev.bourse.exchange.risk.Exposures;
  */
 final class IncomingOrder {
     private OrderIntent intent = new OrderIntent();
+    private ClientId clientOrderId = new ClientId();
     private long held;
     private int account;
     private int exposure;
     private long remainingBefore;
     private long quantityAfter;
+    private long stopPriceAfter;
+    private boolean automatic;
     private boolean phaseRequested;
 
     /**
      * Sets a new order, the amount to hold for it, and the address and exposure of its account. The exposure is
      * {@link Exposures#NONE} for the account's first order in the instrument.
      */
-    void place(OrderIntent order, long toHold, int accountAddress, int exposureNumber) {
+    void place(OrderIntent order, ClientId id, long toHold, int accountAddress, int exposureNumber) {
         if (intent != order) {
             intent = order;
+        }
+        if (clientOrderId != id) {
+            clientOrderId = id;
         }
         held = toHold;
         account = accountAddress;
@@ -30,10 +37,12 @@ final class IncomingOrder {
         phaseRequested = false;
     }
 
-    /** Sets a change of an open order: its open lots before, and its total quantity after the change. */
-    void replace(long openLotsBefore, long wholeQuantityAfter) {
+    /** Sets a change of an open order: its open lots before, and its total quantity and stop price after the change. */
+    void replace(long openLotsBefore, long wholeQuantityAfter, long stopPrice, boolean byCore) {
         remainingBefore = openLotsBefore;
         quantityAfter = wholeQuantityAfter;
+        stopPriceAfter = stopPrice;
+        automatic = byCore;
         phaseRequested = false;
     }
 
@@ -56,6 +65,18 @@ final class IncomingOrder {
 
     long quantityAfter() {
         return quantityAfter;
+    }
+
+    long stopPriceAfter() {
+        return stopPriceAfter;
+    }
+
+    boolean isAutomatic() {
+        return automatic;
+    }
+
+    ClientId clientOrderId() {
+        return clientOrderId;
     }
 
     /**
@@ -82,8 +103,11 @@ final class IncomingOrder {
                     state.balances.balance(account, instrument.baseAssetId),
                     state.balances.balance(account, instrument.quoteAssetId));
         }
-        state.accountLimits.countOrder(account, state.numbering.timestamp);
+        if (!order.isExit()) {
+            state.accountLimits.countOrder(account, state.numbering.timestamp);
+        }
         int flags = (order.buy ? OrderRecords.BUY : 0)
+                | (order.hasOptions ? OrderRecords.OPTIONS : 0)
                 | (order.timeInForce == TimeInForce.DAY ? OrderRecords.DAY : 0)
                 | (order.timeInForce == TimeInForce.GTD ? OrderRecords.EXPIRES : 0);
         if (order.timeInForce == TimeInForce.GTD) {
@@ -93,7 +117,7 @@ final class IncomingOrder {
                 order.accountId,
                 account,
                 instrument.id,
-                order.clientOrderId,
+                clientOrderId,
                 known,
                 order.price,
                 instrument.makerFeeBps,

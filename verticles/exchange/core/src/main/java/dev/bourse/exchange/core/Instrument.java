@@ -46,6 +46,9 @@ final class Instrument {
      */
     long timer = Long.MAX_VALUE;
 
+    /** Null until the first order with options, so that plain orders only pay for one comparison. */
+    private @Nullable PriceTriggers triggers;
+
     Instrument(
             int id,
             int marketId,
@@ -84,5 +87,21 @@ final class Instrument {
     /** Converts base units of 0 or more into whole lots. */
     long lots(long baseUnits) {
         return lotBaseUnits == 1 ? baseUnits : baseUnits / lotBaseUnits;
+    }
+
+    /** Returns the highest fee that a new order can pay. Only an order with a limit can become a maker. */
+    int highestFeeBps(boolean hasLimit) {
+        return hasLimit ? Math.max(makerFeeBps, takerFeeBps) : takerFeeBps;
+    }
+
+    boolean hasTriggers() {
+        return triggers != null;
+    }
+
+    PriceTriggers triggers() {
+        if (triggers == null) {
+            triggers = new PriceTriggers();
+        }
+        return triggers;
     }
 }

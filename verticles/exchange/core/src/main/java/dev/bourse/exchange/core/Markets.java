@@ -79,6 +79,7 @@ final class Markets {
         long now = state.numbering.timestamp;
         for (long time = nextMoment(); time <= now; time = nextMoment()) {
             massCancels.expire(time);
+            state.cancelTimers.expire(time);
             state.phases.runTimers(time);
             for (Market market : markets) {
                 if (market.schedule.size() > 0 && market.schedule.time(0) == time) {
@@ -247,7 +248,7 @@ final class Markets {
 
     /** Returns the time of the next scheduled transition or end of an auction. */
     private long nextMoment() {
-        return Math.min(first, state.phases.first());
+        return Math.min(first, Math.min(state.phases.first(), state.cancelTimers.first()));
     }
 
     /** Returns the trading date that the market currently follows, which is that of the next transition. */

@@ -37,7 +37,7 @@ final class MassCancels {
             reason = RejectReason.UNKNOWN_INSTRUMENT;
         }
         if (reason == RejectReason.NULL_VAL) {
-            long cancelled = cancel(account, instrumentId, CancelReason.ACCOUNT);
+            long cancelled = cancel(account, instrumentId, CancelTimers.WHOLE_ACCOUNT, CancelReason.ACCOUNT);
             outputs.allCancelled(accountId, subject.instrumentId, cancelled);
         }
         return reason;
@@ -68,11 +68,19 @@ final class MassCancels {
             state.accounts.setKilled(account, engaged);
             outputs.killSwitchSet(accountId, engaged);
             if (engaged) {
-                long cancelled = cancel(account, ANY_INSTRUMENT, CancelReason.KILL_SWITCH);
+                long cancelled = cancel(account, ANY_INSTRUMENT, CancelTimers.WHOLE_ACCOUNT, CancelReason.KILL_SWITCH);
                 outputs.allCancelled(accountId, 0, cancelled);
             }
         }
         return reason;
+    }
+
+    /** Cancels the orders of a cancel timer that has expired. */
+    void ofConnection(int accountId, long connectionId) {
+        CancelReason reason =
+                connectionId == CancelTimers.WHOLE_ACCOUNT ? CancelReason.DEAD_MANS_SWITCH : CancelReason.DISCONNECTED;
+        outputs.allCancelled(
+                accountId, 0, cancel(state.accounts.find(accountId), ANY_INSTRUMENT, connectionId, reason));
     }
 
     /** Cancels the orders that expire at or before a time, earliest first. */
@@ -110,12 +118,13 @@ final class MassCancels {
         return ended;
     }
 
-    private long cancel(int account, int instrumentId, CancelReason reason) {
+    private long cancel(int account, int instrumentId, long connectionId, CancelReason reason) {
         long cancelled = 0;
         int order = state.accounts.newestOrder(account);
         while (order >= 0) {
             int older = orders.older(order);
-            if (instrumentId == ANY_INSTRUMENT || orders.instrumentId(order) == instrumentId) {
+            if ((instrumentId == ANY_INSTRUMENT || orders.instrumentId(order) == instrumentId)
+                    && belongsTo(order, connectionId)) {
                 cancel(order, reason);
                 cancelled++;
             }
@@ -128,5 +137,10 @@ final class MassCancels {
         Instrument instrument = state.instruments.get(orders.instrumentId(order));
         state.settlement.begin(instrument, reason);
         instrument.book.cancel(orders.orderId(order), orders.accountId(order));
+    }
+
+    private boolean belongsTo(int order, long connectionId) {
+        return connectionId == CancelTimers.WHOLE_ACCOUNT
+                || (orders.hasOptions(order) && state.contingent.get(order).options.connectionId == connectionId);
     }
 }

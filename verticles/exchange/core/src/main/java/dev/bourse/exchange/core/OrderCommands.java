@@ -4,8 +4,10 @@ import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.OrderTerms;
 import dev.bourse.exchange.matching.OrderType;
 import dev.bourse.exchange.matching.TimeInForce;
+import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.exchange.protocol.CancelOrderDecoder;
 import dev.bourse.exchange.protocol.PlaceOrderDecoder;
+import dev.bourse.exchange.protocol.PlaceOrderWithOptionsDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.ReplaceOrderDecoder;
 
@@ -16,9 +18,12 @@ import dev.bourse.exchange.protocol.ReplaceOrderDecoder;
 final class OrderCommands {
     private final CoreState state;
     private final OrderRecords orders;
-    private final OrderCheck check;
-    private final ReplaceCheck replaceCheck;
-    private final OrderIntent intent = new OrderIntent();
+    private final OrderAdmission admission;
+    private final ReplaceAdmission change;
+    private final DryRun dryRun;
+    private final OrderIntent plain = new OrderIntent();
+    private final OrderIntent withOptions = new OrderIntent();
+    private final PlaceOrderDecoder plainFields = new PlaceOrderDecoder();
     private final OrderRequest request = new OrderRequest();
     private final OrderTerms terms = new OrderTerms();
 
@@ -29,31 +34,51 @@ final class OrderCommands {
     OrderCommands(CoreState state) {
         this.state = state;
         orders = state.orders;
-        check = new OrderCheck(state);
-        replaceCheck = new ReplaceCheck(state);
+        admission = new OrderAdmission(state);
+        change = new ReplaceAdmission(state);
+        dryRun = new DryRun(state.numbering);
+        withOptions.hasOptions = true;
     }
 
     RejectReason place(PlaceOrderDecoder command, CommandSubject subject) {
+        return place(command, plain, /* dryRunFlag= */ 0, subject);
+    }
+
+    RejectReason place(PlaceOrderWithOptionsDecoder command, CommandSubject subject) {
+        withOptions.options.read(command);
+        plainFields.wrap(
+                command.buffer(), command.offset(), PlaceOrderDecoder.BLOCK_LENGTH, PlaceOrderDecoder.SCHEMA_VERSION);
+        return place(plainFields, withOptions, command.dryRunRaw(), subject);
+    }
+
+    private RejectReason place(PlaceOrderDecoder command, OrderIntent intent, int dryRunFlag, CommandSubject subject) {
         boolean readable = intent.read(command);
         subject.set(intent.accountId, intent.instrumentId, 0);
         subject.clientId.read(command.buffer(), command.offset() + PlaceOrderDecoder.clientOrderIdEncodingOffset());
-        intent.clientOrderId = subject.clientId;
-        if (!readable) {
+        if (!readable || dryRunFlag > 1) {
             return RejectReason.MALFORMED;
         }
         Instrument instrument = state.instruments.find(intent.instrumentId);
         if (instrument == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
-        fill(request, instrument);
-        RejectReason reason = check.check(intent, instrument, request);
+        fill(request, orders.nextOrderId(), intent, instrument);
+        request.displayedOnly = dryRunFlag != 0;
+        RejectReason reason = admission.check(intent, subject.clientId, instrument, request);
         if (reason != RejectReason.NULL_VAL) {
-            subject.allowed = check.allowed(reason, intent, instrument);
+            subject.allowed = admission.allowed(reason, intent, instrument);
             return reason;
         }
+        if (dryRunFlag != 0) {
+            return dryRun.run(instrument, request, admission.held());
+        }
         state.settlement.begin(instrument);
-        state.settlement.incoming().place(intent, check.held(), check.account(), check.exposure());
-        return ProtocolReasons.of(instrument.book.place(request));
+        state.settlement
+                .incoming()
+                .place(intent, subject.clientId, admission.held(), admission.account(), admission.exposure());
+        reason = ProtocolReasons.of(instrument.book.place(request));
+        state.contingencies.follow(instrument);
+        return reason;
     }
 
     RejectReason replace(ReplaceOrderDecoder command, CommandSubject subject) {
@@ -68,18 +93,21 @@ final class OrderCommands {
         Instrument instrument = state.instruments.get(subject.instrumentId);
         long orderId = orders.orderId(order);
         instrument.book.find(orderId, terms);
-        reason = replaceCheck.check(command, instrument, order, terms);
+        reason = change.check(command, instrument, order, terms);
         if (reason != RejectReason.NULL_VAL) {
-            subject.allowed = replaceCheck.allowed(reason, instrument, order);
+            subject.allowed = change.allowed(reason, instrument, order);
             return reason;
         }
         int account = orders.account(order);
         state.settlement.begin(instrument);
-        state.settlement.incoming().replace(terms.remaining, replaceCheck.quantity());
+        state.settlement
+                .incoming()
+                .replace(terms.remaining, change.quantity(), change.stopPrice(), /* byCore= */ false);
         reason = ProtocolReasons.of(instrument.book.replace(
-                orderId, subject.accountId, replaceCheck.price(), replaceCheck.quantity(), replaceCheck.stopPrice()));
+                orderId, subject.accountId, change.price(), change.quantity(), change.stopPrice()));
         if (reason == RejectReason.NULL_VAL) {
             state.accountLimits.countOrder(account, state.numbering.timestamp);
+            state.contingencies.follow(instrument);
         }
         return reason;
     }
@@ -113,8 +141,7 @@ final class OrderCommands {
     }
 
     /** Converts the intent into a request to the book. GTD orders become GTC, because the core expires them. */
-    private void fill(OrderRequest to, Instrument instrument) {
-        long orderId = orders.nextOrderId();
+    static void fill(OrderRequest to, long orderId, OrderIntent intent, Instrument instrument) {
         TimeInForce timeInForce = intent.timeInForce == TimeInForce.GTD ? TimeInForce.GTC : intent.timeInForce;
         to.limit(
                 orderId,
@@ -122,7 +149,7 @@ final class OrderCommands {
                 (int) orderId & OrderRecords.MAX_NUMBER,
                 intent.buy ? dev.bourse.exchange.matching.Side.BUY : dev.bourse.exchange.matching.Side.SELL,
                 timeInForce,
-                intent.isBudget() ? budgetInTicks(instrument) : intent.price,
+                intent.isBudget() ? budgetInTicks(intent, instrument) : intent.price,
                 intent.quantity);
         // A buy stop order has a maximum price, which determines the held amount before the order triggers.
         OrderType type = intent.type == OrderType.STOP && intent.buy ? OrderType.STOP_LIMIT : intent.type;
@@ -137,7 +164,7 @@ final class OrderCommands {
      * Converts the budget into ticks. It is rounded down for a buy and up for a sell, so that both budgets are
      * respected.
      */
-    private long budgetInTicks(Instrument instrument) {
+    private static long budgetInTicks(OrderIntent intent, Instrument instrument) {
         long unit = instrument.tickQuoteUnits;
         return intent.buy ? intent.funds / unit : Math.ceilDiv(intent.funds, unit);
     }

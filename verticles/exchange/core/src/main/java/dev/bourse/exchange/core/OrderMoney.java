@@ -16,11 +16,13 @@ final class OrderMoney {
     private final Balances balances;
     private final Exposures exposures;
     private final OrderRecords orders;
+    private final ContingentOrders contingent;
 
     OrderMoney(CoreState state) {
         balances = state.balances;
         exposures = state.exposures;
         orders = state.orders;
+        contingent = state.contingent;
     }
 
     /** Returns the amount to hold for lots at a limit, or {@link Money#OVERFLOW}. */
@@ -41,7 +43,8 @@ final class OrderMoney {
     void change(Instrument instrument, int order, long price, long lotsBefore, long lots) {
         int exposure = orders.exposure(order);
         boolean buy = orders.isBuy(order);
-        long held = required(instrument, buy, price, lots, highestBps(order), orders.feeRest(order));
+        long held =
+                required(instrument, buy, highestPrice(order, price), lots, highestBps(order), orders.feeRest(order));
         balances.hold(heldBalance(exposure, buy), held - orders.held(order));
         orders.setHeld(order, held);
         orders.setPrice(order, price);
@@ -58,7 +61,13 @@ final class OrderMoney {
                 ? 0
                 : price == 0
                         ? held - cost
-                        : required(instrument, true, price, remaining, highestBps(order), orders.feeRest(order));
+                        : required(
+                                instrument,
+                                true,
+                                highestPrice(order, price),
+                                remaining,
+                                highestBps(order),
+                                orders.feeRest(order));
         balances.payHeld(quote, cost);
         balances.release(quote, held - heldAfter - cost);
         orders.setHeld(order, heldAfter);
@@ -82,6 +91,11 @@ final class OrderMoney {
         balances.release(heldBalance(exposure, buy), orders.held(order));
         orders.setHeld(order, 0);
         exposures.addOpen(exposure, buy, -lots);
+    }
+
+    /** The legs of a one-cancels-other order share the amount that the more expensive one needs. */
+    private long highestPrice(int order, long price) {
+        return orders.hasOptions(order) ? Math.max(price, contingent.get(order).options.ocoLimitPrice) : price;
     }
 
     private int highestBps(int order) {

@@ -1,5 +1,6 @@
 package dev.bourse.exchange.core;
 
+import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.ExecutedEncoder;
 import dev.bourse.exchange.protocol.Liquidity;
@@ -45,9 +46,8 @@ final class OrderOutputs {
         bytes = numbering.bytes;
     }
 
-    void accepted(OrderIntent order, long orderId, long held) {
+    void accepted(OrderIntent order, ClientId id, long orderId, long held) {
         byte[] to = begin(ACCEPTED);
-        ClientId id = order.clientOrderId;
         int at = OrderAcceptedEncoder.clientOrderIdEncodingOffset();
         putLong(to, at, id.first);
         putLong(to, at + Long.BYTES, id.second);
@@ -69,6 +69,7 @@ final class OrderOutputs {
         putByte(to, OrderAcceptedEncoder.timeInForceEncodingOffset(), order.timeInForce.code());
         putByte(to, OrderAcceptedEncoder.selfTradePreventionEncodingOffset(), order.selfTradePrevention.code());
         putByte(to, OrderAcceptedEncoder.postOnlyEncodingOffset(), order.postOnly ? 1 : 0);
+        putByte(to, OrderAcceptedEncoder.hasOptionsEncodingOffset(), order.hasOptions ? 1 : 0);
         numbering.send(OrderAcceptedEncoder.BLOCK_LENGTH);
     }
 
@@ -109,15 +110,17 @@ final class OrderOutputs {
         numbering.send(OrderCancelledEncoder.BLOCK_LENGTH);
     }
 
-    void replaced(int order, long price, long quantity, long remaining, boolean keptPriority) {
+    void replaced(int order, long price, long remaining, boolean keptPriority, IncomingOrder change) {
         byte[] to = begin(REPLACED);
         putOrder(to, OrderReplacedEncoder.orderIdEncodingOffset(), order);
         putLong(to, OrderReplacedEncoder.priceEncodingOffset(), price);
-        putLong(to, OrderReplacedEncoder.quantityEncodingOffset(), quantity);
+        putLong(to, OrderReplacedEncoder.quantityEncodingOffset(), change.quantityAfter());
+        putLong(to, OrderReplacedEncoder.stopPriceEncodingOffset(), change.stopPriceAfter());
         putLong(to, OrderReplacedEncoder.remainingEncodingOffset(), remaining);
         putLong(to, OrderReplacedEncoder.heldEncodingOffset(), orders.held(order));
         putByte(to, OrderReplacedEncoder.sideEncodingOffset(), side(order));
         putByte(to, OrderReplacedEncoder.keptPriorityEncodingOffset(), keptPriority ? 1 : 0);
+        putByte(to, OrderReplacedEncoder.automaticEncodingOffset(), change.isAutomatic() ? 1 : 0);
         numbering.send(OrderReplacedEncoder.BLOCK_LENGTH);
     }
 

@@ -42,6 +42,7 @@ final class OrderRecords {
     static final int BUY = 1;
     static final int DAY = 2;
     static final int EXPIRES = 4;
+    static final int OPTIONS = 8;
     private static final int FLAGS_SHIFT = 16;
     private static final int INSTRUMENT_MASK = 0xFFFF;
 
@@ -230,6 +231,11 @@ final class OrderRecords {
 
     boolean isBuy(int number) {
         return hasFlag(number, BUY);
+    }
+
+    /** Returns whether the order is in {@link ContingentOrders}. */
+    boolean hasOptions(int number) {
+        return hasFlag(number, OPTIONS);
     }
 
     boolean hasFlag(int number, int flag) {

@@ -147,6 +147,7 @@ final class Phases {
             instrument.timer = now + CALM_MICROS;
             state.settlement.begin(instrument);
             book.changePhase(Phase.CONTINUOUS);
+            state.contingencies.follow(instrument);
         } else {
             instrument.timer = NEVER;
             book.guard().allowInterruption();
@@ -157,6 +158,7 @@ final class Phases {
         state.settlement.begin(instrument);
         state.settlement.incoming().changePhase();
         instrument.book.changePhase(to);
+        state.contingencies.follow(instrument);
     }
 
     void save(StateWriter out) {

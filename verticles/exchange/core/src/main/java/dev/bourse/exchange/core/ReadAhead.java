@@ -5,6 +5,7 @@ import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.protocol.CancelOrderDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.PlaceOrderDecoder;
+import dev.bourse.exchange.protocol.PlaceOrderWithOptionsDecoder;
 import dev.bourse.exchange.protocol.ReplaceOrderDecoder;
 import org.agrona.DirectBuffer;
 
@@ -71,7 +72,7 @@ final class ReadAhead {
         int blockLength = header.blockLength();
         int version = header.version();
         switch (header.templateId()) {
-            case PlaceOrderDecoder.TEMPLATE_ID -> {
+            case PlaceOrderDecoder.TEMPLATE_ID, PlaceOrderWithOptionsDecoder.TEMPLATE_ID -> {
                 if (length >= MessageHeaderDecoder.ENCODED_LENGTH + PlaceOrderDecoder.BLOCK_LENGTH) {
                     place(place.wrap(buffer, at, blockLength, version));
                 }

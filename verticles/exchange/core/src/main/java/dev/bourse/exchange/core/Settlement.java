@@ -8,6 +8,7 @@ import dev.bourse.exchange.matching.OrderView;
 import dev.bourse.exchange.matching.Phase;
 import dev.bourse.exchange.matching.RejectReason;
 import dev.bourse.exchange.matching.Side;
+import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.exchange.protocol.Liquidity;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ final class Settlement implements MatchListener {
     private final OrderMoney money;
     private final OrderOutputs outputs;
     private final MarketOutputs marketOutputs;
+    private final OptionOutputs optionOutputs;
     private final IncomingOrder incoming = new IncomingOrder();
 
     private @Nullable Instrument current;
@@ -35,6 +37,7 @@ final class Settlement implements MatchListener {
         orders = state.orders;
         outputs = new OrderOutputs(state.numbering, orders, state.clientOrderIds);
         marketOutputs = new MarketOutputs(state.numbering);
+        optionOutputs = new OptionOutputs(state.numbering);
     }
 
     /** Returns the description of the next order or change. Set it before the book is called. */
@@ -68,7 +71,11 @@ final class Settlement implements MatchListener {
         OrderIntent intent = incoming.intent();
         int number = incoming.record(state, instrument());
         money.open(number, incoming.held(), intent.quantity);
-        outputs.accepted(intent, order.orderId(), incoming.held());
+        outputs.accepted(intent, incoming.clientOrderId(), order.orderId(), incoming.held());
+        if (intent.hasOptions) {
+            state.contingent.accepted(instrument(), number, intent.options);
+            optionOutputs.optionsSet(order.orderId(), intent.options);
+        }
     }
 
     /** Does nothing, because the command that called the book reports the rejection. */
@@ -105,6 +112,9 @@ final class Settlement implements MatchListener {
 
     @Override
     public void triggered(OrderView order, long stopPrice) {
+        if (orders.hasOptions(order.user())) {
+            state.contingent.triggered(instrument(), order.user());
+        }
         outputs.triggered(order.user());
     }
 
@@ -121,8 +131,11 @@ final class Settlement implements MatchListener {
     public void replaced(OrderView order, boolean keptPriority) {
         int number = order.user();
         long remaining = order.remaining();
+        if (orders.hasOptions(number)) {
+            state.contingent.replaced(instrument(), number, incoming.stopPriceAfter());
+        }
         money.change(instrument(), number, order.price(), incoming.remainingBefore(), remaining);
-        outputs.replaced(number, order.price(), incoming.quantityAfter(), remaining, keptPriority);
+        outputs.replaced(number, order.price(), remaining, keptPriority, incoming);
     }
 
     @Override
@@ -171,6 +184,12 @@ final class Settlement implements MatchListener {
         }
         state.balances.receive(instrument.feeBalance, fee);
         outputs.executed(matches, order, price, lots, remaining, value, fee, buy, liquidity);
+        if (instrument.hasTriggers()) {
+            instrument.triggers().traded(price);
+            if (orders.hasOptions(order)) {
+                state.contingent.executed(order, lots);
+            }
+        }
         if (remaining == 0) {
             end(order);
         }
@@ -179,6 +198,9 @@ final class Settlement implements MatchListener {
     private void end(int order) {
         if (orders.hasFlag(order, OrderRecords.EXPIRES)) {
             state.expiries.ended();
+        }
+        if (orders.hasOptions(order)) {
+            state.contingent.ended(instrument(), order);
         }
         orders.remove(order);
     }

@@ -12,10 +12,10 @@ final class Amendments {
     private final BookState state;
     private final OrderStore store;
     private final MatchListener listener;
-    private final OrderChecks checks;
+    private final Preconditions checks;
     private final OrderEntry entry;
 
-    Amendments(BookState state, OrderChecks checks, OrderEntry entry) {
+    Amendments(BookState state, Preconditions checks, OrderEntry entry) {
         this.state = state;
         this.store = state.store;
         this.listener = state.listener;

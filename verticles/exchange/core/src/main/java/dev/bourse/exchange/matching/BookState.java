@@ -90,6 +90,11 @@ final class BookState {
         reach(price);
     }
 
+    /** Returns whether the last trade was at a stop price or beyond. */
+    boolean isReached(int sideCode, long stopPrice) {
+        return lastPrice != OrderBook.NO_PRICE && stopKey(sideCode, stopPrice) <= stopKey(sideCode, lastPrice);
+    }
+
     /** Records a traded price, which later triggers stop orders. */
     void reach(long price) {
         tradedLow = Math.min(tradedLow, price);

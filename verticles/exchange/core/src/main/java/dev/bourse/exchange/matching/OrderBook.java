@@ -20,8 +20,9 @@ public final class OrderBook {
     public static final int MAX_ORDERS_PER_SIDE = 1 << 22;
 
     private final BookState state;
-    private final SweepEstimator estimator;
-    private final OrderChecks checks;
+    private final BookPreview preview;
+    private final AutomaticChanges automatic;
+    private final Preconditions checks;
     private final OrderEntry entry;
     private final Stops stops;
     private final Amendments amendments;
@@ -43,8 +44,8 @@ public final class OrderBook {
             throw new IllegalArgumentException("bookId is " + bookId + ", allowed is 0 to " + OrderStore.MAX_BOOK_ID);
         }
         state = new BookState(bookId, store, listener);
-        estimator = new SweepEstimator(state);
-        checks = new OrderChecks(state, estimator);
+        SweepEstimator estimator = new SweepEstimator(state);
+        checks = new Preconditions(state, estimator);
         Sweep sweep = new Sweep(state);
         entry = new OrderEntry(state, sweep);
         stops = new Stops(state, entry);
@@ -52,6 +53,8 @@ public final class OrderBook {
         massCancel = new MassCancel(state, amendments);
         auction = new Auction(state, sweep);
         snapshots = new BookSnapshots(state);
+        preview = new BookPreview(state, estimator, checks);
+        automatic = new AutomaticChanges(state, entry, stops);
     }
 
     /** Places a new order. Returns {@link RejectReason#NONE} if the order is accepted. */
@@ -167,23 +170,14 @@ public final class OrderBook {
         auction.price(out);
     }
 
-    /**
-     * Estimates what an order with a limit would trade at once in the continuous phase.
-     *
-     * @param limitPrice worst price to trade at, or {@link #NO_PRICE} for any price
-     */
-    public void estimate(Side side, long limitPrice, long quantity, SweepEstimate out) {
-        long limit = limitPrice == NO_PRICE ? Long.MAX_VALUE : BookState.limit(BookState.key(side.code(), limitPrice));
-        estimator.estimate(side, limit, quantity, 0, SelfTradePrevention.NONE, out);
+    /** Returns the calculations of what an order would do. */
+    public BookPreview preview() {
+        return preview;
     }
 
-    /**
-     * Estimates what a market order would trade at once in the continuous phase, with its self-trade prevention. If the
-     * order is placed next, the total value of its trades does not exceed the estimate.
-     */
-    public void estimate(OrderRequest market, SweepEstimate out) {
-        long limit = state.guard.limit(market.side.code());
-        estimator.estimate(market.side, limit, market.quantity, market.accountId, market.selfTradePrevention, out);
+    /** Returns the changes for contingent orders. */
+    public AutomaticChanges automatic() {
+        return automatic;
     }
 
     /** Returns the price of the last trade, or {@link #NO_PRICE}. */

@@ -23,7 +23,7 @@ final class OrderEntry {
         this.sweep = sweep;
     }
 
-    /** Enters a new order that has passed {@link OrderChecks}. */
+    /** Enters a new order that has passed {@link Preconditions}. */
     void place(OrderRequest request) {
         int flags = flags(request);
         int order = store.allocate(request.orderId);
@@ -83,9 +83,7 @@ final class OrderEntry {
      * waits.
      */
     void enterStop(int order, int flags, long quantity) {
-        int side = flags & OrderFlags.SIDE;
-        long key = BookState.stopKey(side, store.detail(order, STOP_PRICE));
-        boolean reached = state.lastPrice != OrderBook.NO_PRICE && key <= BookState.stopKey(side, state.lastPrice);
+        boolean reached = state.isReached(flags & OrderFlags.SIDE, store.detail(order, STOP_PRICE));
         if (reached && state.phase == Phase.CONTINUOUS) {
             enterTriggered(order, flags, quantity);
         } else {

@@ -36,6 +36,8 @@ public final class OrderRequest {
     public boolean postOnly;
     /** What happens if the order would trade with an order of the same account. */
     public SelfTradePrevention selfTradePrevention = SelfTradePrevention.NONE;
+    /** Whether {@link BookPreview} ignores hidden quantity. Such a request must not be placed. */
+    public boolean displayedOnly;
 
     /** Makes this a limit order, sets all other fields to their defaults, and returns this object. */
     public OrderRequest limit(
@@ -54,6 +56,7 @@ public final class OrderRequest {
         this.minimumQuantity = 0;
         this.expiry = 0;
         this.postOnly = false;
+        this.displayedOnly = false;
         return this;
     }
 

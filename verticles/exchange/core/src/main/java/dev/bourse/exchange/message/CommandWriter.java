@@ -10,8 +10,10 @@ import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.MessageHeaderEncoder;
 import dev.bourse.exchange.protocol.OpenAccountEncoder;
 import dev.bourse.exchange.protocol.PlaceOrderEncoder;
+import dev.bourse.exchange.protocol.PlaceOrderWithOptionsEncoder;
 import dev.bourse.exchange.protocol.ReplaceOrderEncoder;
 import dev.bourse.exchange.protocol.SetAccountLimitsEncoder;
+import dev.bourse.exchange.protocol.SetCancelTimerEncoder;
 import dev.bourse.exchange.protocol.SetKillSwitchEncoder;
 import dev.bourse.exchange.protocol.WithdrawEncoder;
 import org.agrona.MutableDirectBuffer;
@@ -22,8 +24,11 @@ import org.agrona.MutableDirectBuffer;
  * values, this class does not. Not thread-safe.
  */
 public final class CommandWriter {
+    /** Length of a place command with options in bytes. */
+    public static final int PLACE_WITH_OPTIONS =
+            MessageHeaderEncoder.ENCODED_LENGTH + PlaceOrderWithOptionsEncoder.BLOCK_LENGTH;
     /** Maximum length of a command in bytes. */
-    public static final int LONGEST = 128;
+    public static final int LONGEST = PLACE_WITH_OPTIONS;
     /** Length of a place command in bytes. */
     public static final int PLACE = MessageHeaderEncoder.ENCODED_LENGTH + PlaceOrderEncoder.BLOCK_LENGTH;
     /** Length of a replace command in bytes. */
@@ -40,6 +45,8 @@ public final class CommandWriter {
     private final WithdrawEncoder withdraw = new WithdrawEncoder();
     private final SetAccountLimitsEncoder setAccountLimits = new SetAccountLimitsEncoder();
     private final PlaceOrderEncoder placeOrder = new PlaceOrderEncoder();
+    private final PlaceOrderWithOptionsEncoder options = new PlaceOrderWithOptionsEncoder();
+    private final SetCancelTimerEncoder setCancelTimer = new SetCancelTimerEncoder();
     private final ReplaceOrderEncoder replaceOrder = new ReplaceOrderEncoder();
     private final CancelOrderEncoder cancelOrder = new CancelOrderEncoder();
     private final CancelAllOfAccountEncoder cancelAllOfAccount = new CancelAllOfAccountEncoder();
@@ -184,6 +191,12 @@ public final class CommandWriter {
         return order;
     }
 
+    /** Adds options, all unused, to the place command in the buffer. The length is {@link #PLACE_WITH_OPTIONS}. */
+    public PlaceOrderWithOptionsEncoder options() {
+        buffer.setMemory(PLACE, PLACE_WITH_OPTIONS - PLACE, (byte) 0);
+        return options.wrapAndApplyHeader(buffer, 0, header);
+    }
+
     /**
      * Writes a replace command and returns its encoder, so that the caller can set the new values. Fields that are not
      * set keep their value. The length is {@link #REPLACE}.
@@ -261,5 +274,17 @@ public final class CommandWriter {
                 .accountId(accountId)
                 .engaged(engaged);
         return HEADER + SetKillSwitchEncoder.BLOCK_LENGTH;
+    }
+
+    /** Sets the cancel timer of a connection, or with connection 0 that of the whole account. */
+    public int setCancelTimer(long correlationId, int accountId, long connectionId, long timeoutMicros) {
+        setCancelTimer
+                .wrapAndApplyHeader(buffer, 0, header)
+                .correlationId(correlationId)
+                .connectionId(connectionId)
+                .timeout(timeoutMicros)
+                .accountId(accountId);
+        buffer.putInt(HEADER + SetCancelTimerEncoder.paddingEncodingOffset(), 0);
+        return HEADER + SetCancelTimerEncoder.BLOCK_LENGTH;
     }
 }

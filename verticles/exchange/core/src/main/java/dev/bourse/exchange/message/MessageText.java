@@ -66,6 +66,7 @@ import org.agrona.DirectBuffer;
 public final class MessageText {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TransferText transfers = new TransferText();
+    private final OptionsText options = new OptionsText();
     private final OpenAccountDecoder openAccount = new OpenAccountDecoder();
     private final ChangeKycDecoder changeKyc = new ChangeKycDecoder();
     private final CloseAccountDecoder closeAccount = new CloseAccountDecoder();
@@ -139,6 +140,9 @@ public final class MessageText {
         }
         if (sbe.isEmpty()) {
             sbe = transfers.text(buffer, offset, header);
+        }
+        if (sbe.isEmpty()) {
+            sbe = options.text(buffer, offset, header);
         }
         if (sbe.isEmpty()) {
             return "Unknown templateId=" + templateId + " schemaId=" + header.schemaId();

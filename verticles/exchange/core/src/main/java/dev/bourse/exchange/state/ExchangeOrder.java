@@ -1,5 +1,6 @@
 package dev.bourse.exchange.state;
 
+import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
@@ -22,6 +23,7 @@ import dev.bourse.exchange.protocol.TimeInForce;
  * @param filled filled quantity
  * @param held held amount in smallest units, of the quote asset for a buy and of the base asset for a sell
  * @param postOnly whether the order is post-only
+ * @param options options that still apply
  */
 public record ExchangeOrder(
         long id,
@@ -38,7 +40,8 @@ public record ExchangeOrder(
         long hidden,
         long filled,
         long held,
-        boolean postOnly) {
+        boolean postOnly,
+        OrderOptions options) {
     /** Returns the open quantity, displayed and hidden. */
     public long remaining() {
         return displayed + hidden;

@@ -9,11 +9,13 @@ import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.AuctionUncrossedDecoder;
 import dev.bourse.exchange.protocol.BookHashedDecoder;
 import dev.bourse.exchange.protocol.CalendarSetDecoder;
+import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
 import dev.bourse.exchange.protocol.CapacitiesSetDecoder;
 import dev.bourse.exchange.protocol.DayEndedDecoder;
 import dev.bourse.exchange.protocol.DayOverriddenDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.FeesSetDecoder;
+import dev.bourse.exchange.protocol.FillPreviewedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
 import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
 import dev.bourse.exchange.protocol.InstrumentLimitsSetDecoder;
@@ -24,6 +26,8 @@ import dev.bourse.exchange.protocol.MarketTransitionDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
+import dev.bourse.exchange.protocol.OrderPreviewedDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
 import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
@@ -50,6 +54,10 @@ public final class OutputDecoder {
     private final OrderCancelledDecoder orderCancelled = new OrderCancelledDecoder();
     private final OrderReplacedDecoder orderReplaced = new OrderReplacedDecoder();
     private final OrderTriggeredDecoder orderTriggered = new OrderTriggeredDecoder();
+    private final OrderOptionsSetDecoder orderOptionsSet = new OrderOptionsSetDecoder();
+    private final FillPreviewedDecoder fillPreviewed = new FillPreviewedDecoder();
+    private final OrderPreviewedDecoder orderPreviewed = new OrderPreviewedDecoder();
+    private final CancelTimerSetDecoder cancelTimerSet = new CancelTimerSetDecoder();
     private final AccountOpenedDecoder accountOpened = new AccountOpenedDecoder();
     private final KycChangedDecoder kycChanged = new KycChangedDecoder();
     private final AccountClosedDecoder accountClosed = new AccountClosedDecoder();
@@ -111,6 +119,20 @@ public final class OutputDecoder {
                 listener.onOrderReplaced(orderReplaced.wrapAndApplyHeader(buffer, offset, header));
             case OrderTriggeredDecoder.TEMPLATE_ID ->
                 listener.onOrderTriggered(orderTriggered.wrapAndApplyHeader(buffer, offset, header));
+            default -> decodeOptions(buffer, offset);
+        }
+    }
+
+    private void decodeOptions(DirectBuffer buffer, int offset) {
+        switch (header.templateId()) {
+            case OrderOptionsSetDecoder.TEMPLATE_ID ->
+                listener.onOrderOptionsSet(orderOptionsSet.wrapAndApplyHeader(buffer, offset, header));
+            case FillPreviewedDecoder.TEMPLATE_ID ->
+                listener.onFillPreviewed(fillPreviewed.wrapAndApplyHeader(buffer, offset, header));
+            case OrderPreviewedDecoder.TEMPLATE_ID ->
+                listener.onOrderPreviewed(orderPreviewed.wrapAndApplyHeader(buffer, offset, header));
+            case CancelTimerSetDecoder.TEMPLATE_ID ->
+                listener.onCancelTimerSet(cancelTimerSet.wrapAndApplyHeader(buffer, offset, header));
             default -> decodeAccount(buffer, offset);
         }
     }

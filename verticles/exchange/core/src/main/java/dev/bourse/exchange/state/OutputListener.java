@@ -9,11 +9,13 @@ import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.AuctionUncrossedDecoder;
 import dev.bourse.exchange.protocol.BookHashedDecoder;
 import dev.bourse.exchange.protocol.CalendarSetDecoder;
+import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
 import dev.bourse.exchange.protocol.CapacitiesSetDecoder;
 import dev.bourse.exchange.protocol.DayEndedDecoder;
 import dev.bourse.exchange.protocol.DayOverriddenDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.FeesSetDecoder;
+import dev.bourse.exchange.protocol.FillPreviewedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
 import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
 import dev.bourse.exchange.protocol.InstrumentLimitsSetDecoder;
@@ -23,6 +25,8 @@ import dev.bourse.exchange.protocol.MarketHaltSetDecoder;
 import dev.bourse.exchange.protocol.MarketTransitionDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
+import dev.bourse.exchange.protocol.OrderPreviewedDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
 import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
@@ -71,6 +75,18 @@ public interface OutputListener {
 
     /** A trade reached the stop price of an order, which now enters the book. */
     default void onOrderTriggered(OrderTriggeredDecoder event) {}
+
+    /** The options of the order that the previous output accepted. */
+    default void onOrderOptionsSet(OrderOptionsSetDecoder event) {}
+
+    /** The order of a dry run would trade at a price level. */
+    default void onFillPreviewed(FillPreviewedDecoder event) {}
+
+    /** The order of a dry run would be accepted. Nothing has changed. */
+    default void onOrderPreviewed(OrderPreviewedDecoder event) {}
+
+    /** A timer that cancels orders was started, restarted or removed. */
+    default void onCancelTimerSet(CancelTimerSetDecoder event) {}
 
     /** An account was opened. */
     default void onAccountOpened(AccountOpenedDecoder event) {}

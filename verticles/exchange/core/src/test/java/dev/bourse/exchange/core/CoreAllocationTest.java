@@ -3,6 +3,11 @@ package dev.bourse.exchange.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.OrderType;
+import dev.bourse.exchange.protocol.PlaceOrderWithOptionsEncoder;
+import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.simulation.SimulatedSession;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.DisplayName;
@@ -35,6 +40,62 @@ class CoreAllocationTest {
         // Then less than one object per hundred commands was allocated
         assertThat(core.outputNumber()).isGreaterThan(60_000);
         assertThat(allocated).isLessThan(1_000);
+    }
+
+    @Test
+    @DisplayName("brackets, stop legs, trailing stops, dry runs and restarted timers allocate nothing either")
+    void noAllocationForOptions() {
+        TestExchange exchange = TestExchange.open();
+        exchange.deposit(1, TestExchange.ACME, 100_000);
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        roundTrips(exchange, 100);
+
+        long before = threads.getCurrentThreadAllocatedBytes();
+        roundTrips(exchange, 2_000);
+        long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+
+        // The smallest object in each round would take 32,000 bytes.
+        assertThat(allocated).isLessThan(16_000);
+        assertThat(exchange.available(2, TestExchange.ACME)).isEqualTo(1_000 + 2_100);
+    }
+
+    /** Account 1 buys with a bracket at 100. Its exit and a trailing stop then sell at 90. */
+    private static void roundTrips(TestExchange exchange, int rounds) {
+        for (int i = 0; i < rounds; i++) {
+            exchange.writer.setCancelTimer(1, 1, 7, 1_000);
+            apply(exchange);
+            order(exchange, 1, Side.SELL, 80)
+                    .orderType(OrderType.STOP_LIMIT)
+                    .stopPrice(85)
+                    .trailingDistance(5);
+            apply(exchange);
+            order(exchange, 1, Side.BUY, 100)
+                    .takeProfitPrice(110)
+                    .stopLossPrice(95)
+                    .connectionId(7);
+            apply(exchange);
+            order(exchange, 2, Side.SELL, 100).dryRun(Flag.YES);
+            apply(exchange);
+            order(exchange, 2, Side.SELL, 100);
+            apply(exchange);
+            order(exchange, 2, Side.BUY, 90).quantity(3);
+            apply(exchange);
+            order(exchange, 2, Side.SELL, 90);
+            apply(exchange);
+        }
+    }
+
+    private static PlaceOrderWithOptionsEncoder order(TestExchange exchange, int account, Side side, long price) {
+        exchange.writer
+                .place(1, account, TestExchange.ACME_USD)
+                .side(side)
+                .price(price)
+                .quantity(1);
+        return exchange.writer.options();
+    }
+
+    private static void apply(TestExchange exchange) {
+        exchange.core.apply(exchange.buffer, 0, CommandWriter.LONGEST, exchange.now, (buffer, offset, length) -> {});
     }
 
     private static void batches(CoreStream stream, ExchangeCore core, int from, int to, OutputConsumer output) {

@@ -6,6 +6,7 @@ import dev.bourse.exchange.core.LedgerModel.Place;
 import dev.bourse.exchange.core.LedgerModel.Units;
 import dev.bourse.exchange.message.MessageText;
 import dev.bourse.exchange.protocol.CancelReason;
+import dev.bourse.exchange.state.OutputDecoder;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Set;
@@ -83,6 +84,24 @@ class CorePropertiesTest {
         assertThat(restored.commandNumber()).isEqualTo(COMMANDS);
     }
 
+    @Property(tries = 30)
+    @Label("Stop legs and trailing stops follow every trade, all bought lots get an exit, and amounts are kept")
+    void contingentOrdersEqualANaiveModel(@ForAll long seed) {
+        RandomCommands commands = new RandomCommands(seed);
+        ExchangeCore core = new ExchangeCore(16);
+        ContingentModel model = new ContingentModel();
+        OutputDecoder decoder = new OutputDecoder(model);
+        for (int i = 0; i < COMMANDS; i++) {
+            core.apply(
+                    commands.buffer,
+                    0,
+                    commands.next(),
+                    commands.now,
+                    (buffer, offset, length) -> decoder.decode(buffer, offset));
+            model.endCommand();
+        }
+    }
+
     @Example
     @Label("The random commands cause the important outputs and rejections, and every reason for a cancellation")
     void randomCommandsCoverTheReasons() {
@@ -103,6 +122,7 @@ class CorePropertiesTest {
         }
         assertThat(seen)
                 .contains("Executed", "OrderReplaced", "OrderTriggered", "AuctionUncrossed", "DayEnded", "OrderRested")
+                .contains("OrderOptionsSet", "FillPreviewed", "OrderPreviewed", "CancelTimerSet")
                 .contains(reasonsOfCancels())
                 .contains("INSUFFICIENT_FUNDS", "INSUFFICIENT_SHARES", "CANNOT_FILL", "WOULD_TRADE", "MAX_POSITION")
                 .contains("PRICE_COLLAR", "MAX_OPEN_ORDERS", "MALFORMED", "UNKNOWN_TEMPLATE", "UNKNOWN_VERSION");

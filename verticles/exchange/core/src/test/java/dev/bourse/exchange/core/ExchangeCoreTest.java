@@ -24,7 +24,8 @@ class ExchangeCoreTest {
                         "OrderAccepted clientOrderId=2 accountId=2 orderId=33554433 price=100"
                                 + " quantity=10 stopPrice=0 displayQuantity=0 minimumQuantity=0 expireTime=0"
                                 + " funds=0 held=1002 instrumentId=7 side=BUY orderType=LIMIT"
-                                + " timeInForce=GTC selfTradePrevention=NONE postOnly=NO",
+                                + " timeInForce=GTC selfTradePrevention=NONE postOnly=NO"
+                                + " hasOptions=NO",
                         "Executed matchId=1 orderId=33554433 accountId=2 instrumentId=7 price=99"
                                 + " quantity=10 remaining=0 value=990 fee=1 held=0 side=BUY liquidity=TAKER",
                         "Executed matchId=1 orderId=16777216 accountId=1 instrumentId=7 price=99"

@@ -2,9 +2,11 @@ package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.FeesSetDecoder;
+import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TransferChangedDecoder;
@@ -28,6 +30,10 @@ final class LedgerModel implements OutputConsumer {
         int account;
         boolean buy;
         BigInteger price = BigInteger.ZERO;
+        /** The stop leg of a one-cancels-other order that has a limit, otherwise 0. */
+        long ocoStop;
+
+        long ocoLimit;
         BigInteger held = BigInteger.ZERO;
         /** The fee of everything the order traded, in ten thousandths of a unit. */
         BigInteger feeParts = BigInteger.ZERO;
@@ -50,6 +56,9 @@ final class LedgerModel implements OutputConsumer {
     private final OrderCancelledDecoder cancelled = new OrderCancelledDecoder();
     private final OrderReplacedDecoder replaced = new OrderReplacedDecoder();
     private final FeesSetDecoder feesSet = new FeesSetDecoder();
+    private final OrderOptionsSetDecoder optionsSet = new OrderOptionsSetDecoder();
+    private long acceptedQuantity;
+    private long acceptedHeld;
     private final TransferChangedDecoder transferChanged = new TransferChangedDecoder();
 
     @Override
@@ -64,6 +73,13 @@ final class LedgerModel implements OutputConsumer {
                 long orderId =
                         cancelled.wrapAndApplyHeader(buffer, offset, header).orderId();
                 end(orderId, order(orderId));
+            }
+            case OrderOptionsSetDecoder.TEMPLATE_ID -> {
+                Order order = order(
+                        optionsSet.wrapAndApplyHeader(buffer, offset, header).orderId());
+                order.ocoStop = optionsSet.ocoStopPrice();
+                order.ocoLimit = optionsSet.ocoLimitPrice();
+                holdAccepted(order);
             }
             case FeesSetDecoder.TEMPLATE_ID -> change(feesSet.wrapAndApplyHeader(buffer, offset, header));
             case OrderReplacedDecoder.TEMPLATE_ID -> replace(replaced.wrapAndApplyHeader(buffer, offset, header));
@@ -113,10 +129,18 @@ final class LedgerModel implements OutputConsumer {
         order.price = BigInteger.valueOf(event.price());
         order.units = units(event.instrumentId());
         orders.put(event.orderId(), order);
-        boolean byFormula = !order.buy || event.price() != 0;
-        hold(order, byFormula ? required(order, event.quantity()) : BigInteger.valueOf(event.held()));
-        if (order.held.longValueExact() != event.held()) {
-            throw new AssertionError("held " + event.held() + ", must be " + order.held);
+        acceptedQuantity = event.quantity();
+        acceptedHeld = event.held();
+        if (event.hasOptions() == Flag.NO) {
+            holdAccepted(order);
+        }
+    }
+
+    private void holdAccepted(Order order) {
+        boolean byFormula = !order.buy || order.price.signum() != 0;
+        hold(order, byFormula ? required(order, acceptedQuantity) : BigInteger.valueOf(acceptedHeld));
+        if (order.held.longValueExact() != acceptedHeld) {
+            throw new AssertionError("held " + acceptedHeld + ", must be " + order.held);
         }
     }
 
@@ -159,6 +183,9 @@ final class LedgerModel implements OutputConsumer {
 
     private void replace(OrderReplacedDecoder event) {
         Order order = order(event.orderId());
+        boolean hasStopLeg = order.ocoLimit != 0 && event.stopPrice() != 0;
+        order.ocoLimit = hasStopLeg ? order.ocoLimit + event.stopPrice() - order.ocoStop : 0;
+        order.ocoStop = event.stopPrice();
         order.price = BigInteger.valueOf(event.price());
         hold(order, required(order, event.remaining()));
     }
@@ -182,7 +209,8 @@ final class LedgerModel implements OutputConsumer {
         if (!order.buy) {
             return quantity.multiply(order.units.lot);
         }
-        BigInteger value = quantity.multiply(order.price).multiply(order.units.tick);
+        BigInteger value = quantity.multiply(order.price.max(BigInteger.valueOf(order.ocoLimit)))
+                .multiply(order.units.tick);
         BigInteger bps = order.units.maker.max(order.units.taker);
         BigInteger rest = order.feeParts.subtract(order.paid.multiply(FULL));
         return value.add(value.multiply(bps).add(rest).divide(FULL));

@@ -10,6 +10,7 @@ import dev.bourse.exchange.protocol.PlaceOrderEncoder;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.exchange.simulation.RandomOptions;
 import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -27,6 +28,7 @@ final class RandomCommands {
 
     private final SplittableRandom random;
     private final CommandWriter writer = new CommandWriter(buffer);
+    private final RandomOptions options = new RandomOptions(buffer);
     private final long[] highestClientOrderId = new long[ACCOUNTS + 2];
     private long correlationId;
     private long reference;
@@ -109,8 +111,17 @@ final class RandomCommands {
 
     private int any() {
         int kind = random.nextInt(1000);
+        if (kind < 12) {
+            long timeout = random.nextInt(8) == 0 ? none() : random.nextInt(8_000_000);
+            return writer.setCancelTimer(correlationId, account(), random.nextInt(4) == 0 ? 0 : 1, timeout);
+        }
+        if (kind < 40) {
+            place();
+            writer.options().connectionId(1);
+            return CommandWriter.PLACE_WITH_OPTIONS;
+        }
         if (kind < 600) {
-            return place();
+            return options.add(place(), random);
         }
         if (kind < 720) {
             int account = account();
@@ -230,7 +241,7 @@ final class RandomCommands {
 
     /** Writes a damaged or truncated command. */
     private int broken() {
-        int length = place();
+        int length = options.add(place(), random);
         if (random.nextBoolean()) {
             return random.nextInt(length);
         }

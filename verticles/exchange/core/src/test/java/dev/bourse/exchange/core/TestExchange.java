@@ -11,13 +11,18 @@ import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.PlaceOrderEncoder;
+import dev.bourse.exchange.protocol.PlaceOrderWithOptionsEncoder;
 import dev.bourse.exchange.protocol.ReplaceOrderEncoder;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.protocol.TransferState;
+import dev.bourse.exchange.state.ExchangeOrder;
+import dev.bourse.exchange.state.ExchangeStateVisitor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -122,6 +127,35 @@ final class TestExchange {
                 .price(price == 0 ? PlaceOrderEncoder.priceNullValue() : price)
                 .quantity(quantity));
         return apply(CommandWriter.PLACE);
+    }
+
+    /** Places a GTC limit order with options, or an order without a price if the price is 0. */
+    List<String> placeWith(
+            int account, Side side, long quantity, long price, Consumer<PlaceOrderWithOptionsEncoder> options) {
+        writer.place(++correlationId, account, ACME_USD)
+                .side(side)
+                .price(price == 0 ? PlaceOrderEncoder.priceNullValue() : price)
+                .quantity(quantity);
+        options.accept(writer.options());
+        return apply(CommandWriter.PLACE_WITH_OPTIONS);
+    }
+
+    /** Returns the open orders of an account, oldest first, such as {@code SELL 10 at 110 stop 90}. */
+    List<String> openOrders(int account) {
+        Map<Long, String> open = new TreeMap<>();
+        core.view().exchangeState().visit(new ExchangeStateVisitor() {
+            @Override
+            public void order(ExchangeOrder order) {
+                long stop = order.stopPrice() + order.options().ocoStopPrice();
+                if (order.account() == account) {
+                    open.put(
+                            order.id(),
+                            order.side() + " " + order.remaining() + (order.price() == 0 ? "" : " at " + order.price())
+                                    + (stop == 0 ? "" : " stop " + stop));
+                }
+            }
+        });
+        return List.copyOf(open.values());
     }
 
     List<String> buy(int account, long quantity, long price) {

@@ -3,22 +3,28 @@ package dev.bourse.exchange.core;
 import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.OrderTerms;
 import dev.bourse.exchange.matching.OrderType;
+import dev.bourse.exchange.order.OptionFields;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.ReplaceOrderDecoder;
+import dev.bourse.exchange.risk.PriceChecks;
 
 /**
- * Checks whether an open order can be changed: the limits of a new order, and the additional amount to hold. The checks
- * change nothing. Not thread-safe.
+ * Admits a change of an open order. It applies the checks of the package {@code risk}, and calculates the additional
+ * amount to hold. The state does not change. Not thread-safe.
  */
-final class ReplaceCheck {
+final class ReplaceAdmission {
     private static final long NONE = ReplaceOrderDecoder.priceNullValue();
 
     private final CoreState state;
     private long price;
     private long quantity;
     private long stopPrice;
+    /** The stop price around which the collar lies, or 0 for the market price. */
+    private long collarStop;
+    /** The highest limit that the order can get after the change. */
+    private long highestPrice;
 
-    ReplaceCheck(CoreState state) {
+    ReplaceAdmission(CoreState state) {
         this.state = state;
     }
 
@@ -40,7 +46,7 @@ final class ReplaceCheck {
     /** Returns the allowed value, if a limit caused the rejection. */
     long allowed(RejectReason reason, Instrument instrument, int order) {
         return reason == RejectReason.PRICE_COLLAR
-                ? Collar.worst(instrument.book, state.orders.isBuy(order), stopPrice)
+                ? PriceChecks.worst(instrument.book, state.orders.isBuy(order), collarStop)
                 : state.rules.limit(reason, state.orders.account(order), instrument.limits);
     }
 
@@ -48,13 +54,31 @@ final class ReplaceCheck {
     RejectReason check(ReplaceOrderDecoder command, Instrument instrument, int order, OrderTerms terms) {
         RejectReason reason = state.accounts.checkTrading(state.orders.account(order), state.orders.accountId(order));
         if (reason == RejectReason.NULL_VAL) {
-            reason = checkFields(command, terms);
+            reason = state.orders.hasOptions(order)
+                    ? checkWithOptions(command, instrument, order, terms)
+                    : checkFields(command, terms);
         }
         long lots = quantity - terms.filled;
         if (reason != RejectReason.NULL_VAL || lots <= 0) {
             return reason;
         }
         return checkRisk(command, instrument, order, lots, lots - terms.remaining);
+    }
+
+    private RejectReason checkWithOptions(
+            ReplaceOrderDecoder command, Instrument instrument, int order, OrderTerms terms) {
+        OptionFields options = state.contingent.get(order).options;
+        if (options.isOco()) {
+            terms.stopPrice = options.ocoStopPrice;
+        }
+        RejectReason reason = checkFields(command, terms);
+        if (reason != RejectReason.NULL_VAL) {
+            return reason;
+        }
+        highestPrice = Math.max(price, options.ocoLimitAt(stopPrice));
+        return price == terms.price && stopPrice == terms.stopPrice
+                ? RejectReason.NULL_VAL
+                : PriceChecks.checkOptions(instrument.book, state.orders.isBuy(order), price, stopPrice, options);
     }
 
     private RejectReason checkFields(ReplaceOrderDecoder command, OrderTerms terms) {
@@ -64,18 +88,18 @@ final class ReplaceCheck {
         if (price == NONE && quantity == NONE && stopPrice == NONE) {
             return RejectReason.NOTHING_TO_REPLACE;
         }
-        if (price != NONE && (price < 1 || terms.type == OrderType.STOP)) {
-            return RejectReason.INVALID_PRICE;
+        RejectReason reason = PriceChecks.checkChange(terms, price, stopPrice);
+        if (reason != RejectReason.NULL_VAL) {
+            return reason;
         }
         if (quantity != NONE && (quantity < 1 || quantity > OrderRequest.MAX_QUANTITY)) {
             return RejectReason.INVALID_QUANTITY;
         }
-        if (stopPrice != NONE && (stopPrice < 1 || terms.type == OrderType.LIMIT)) {
-            return RejectReason.INVALID_STOP_PRICE;
-        }
         price = price == NONE ? terms.price : price;
         quantity = quantity == NONE ? terms.filled + terms.remaining : quantity;
         stopPrice = stopPrice == NONE ? terms.stopPrice : stopPrice;
+        collarStop = terms.type == OrderType.LIMIT ? 0 : stopPrice;
+        highestPrice = price;
         return RejectReason.NULL_VAL;
     }
 
@@ -84,9 +108,9 @@ final class ReplaceCheck {
         OrderRecords orders = state.orders;
         int account = orders.account(order);
         boolean buy = orders.isBuy(order);
-        long value = instrument.value(price, quantity);
+        long value = instrument.value(highestPrice, quantity);
         int feeBps = Math.max(orders.makerBps(order), orders.takerBps(order));
-        long required = OrderMoney.required(instrument, buy, price, lots, feeBps, orders.feeRest(order));
+        long required = OrderMoney.required(instrument, buy, highestPrice, lots, feeBps, orders.feeRest(order));
         if (value < 0 || required < 0 || instrument.baseUnits(lots) < 0) {
             return RejectReason.VALUE_OVERFLOW;
         }
@@ -96,8 +120,7 @@ final class ReplaceCheck {
         }
         if (reason == RejectReason.NULL_VAL
                 && (command.price() != NONE || command.stopPrice() != NONE)
-                && price > 0
-                && Collar.rejects(instrument.book, buy, price, stopPrice)) {
+                && PriceChecks.isOutsideCollar(instrument.book, buy, price, collarStop)) {
             reason = RejectReason.PRICE_COLLAR;
         }
         int exposure = orders.exposure(order);

@@ -5,19 +5,23 @@ import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.Phase;
 import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.matching.SweepEstimate;
+import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.risk.Exposures;
+import dev.bourse.exchange.risk.FieldChecks;
+import dev.bourse.exchange.risk.PriceChecks;
 
 /**
- * Checks whether a new order may enter its book: client order id, account, fields, phase, capacities, risk limits, and
- * the amount to hold. The checks change nothing. The book itself rejects post-only and fill-or-kill orders that it
- * cannot accept, and then changes nothing either. Not thread-safe.
+ * Admits a new order to its book. It looks up the client order id, the account, the phase and the capacities, applies
+ * the checks of the package {@code risk}, and calculates the amount to hold. The state does not change. The book itself
+ * rejects post-only and fill-or-kill orders that it cannot accept, and then changes nothing either. Not thread-safe.
  *
  * <p>For a market buy, the amount is the estimated cost of its trades with the taker fee. The actual cost is the same,
  * or lower if the order meets orders of its own account.
  */
-final class OrderCheck {
+final class OrderAdmission {
     private final CoreState state;
+    private final OptionAdmission options;
     private final SweepEstimate estimate = new SweepEstimate();
     /** Not part of the state and never read. It prevents the compiler from removing the reads ahead. */
     @SuppressWarnings("UnusedVariable")
@@ -27,8 +31,9 @@ final class OrderCheck {
     private int account;
     private int exposure;
 
-    OrderCheck(CoreState state) {
+    OrderAdmission(CoreState state) {
         this.state = state;
+        options = new OptionAdmission(state);
     }
 
     /** Returns the amount to hold for the order that passed the checks. */
@@ -49,22 +54,25 @@ final class OrderCheck {
     /** Returns the allowed value, if a limit caused the rejection. */
     long allowed(RejectReason reason, OrderIntent order, Instrument instrument) {
         return reason == RejectReason.PRICE_COLLAR
-                ? Collar.worst(instrument.book, order.buy, order.stopPrice)
+                ? PriceChecks.worst(instrument.book, order.buy, order.stopPrice)
                 : state.rules.limit(reason, account, instrument.limits);
     }
 
     /** Returns the reason for a rejection, or NULL_VAL. */
-    RejectReason check(OrderIntent order, Instrument instrument, OrderRequest request) {
+    RejectReason check(OrderIntent order, ClientId clientOrderId, Instrument instrument, OrderRequest request) {
         account = state.accounts.find(order.accountId);
         readAhead += state.readAhead(account, order.accountId, instrument.holding);
         // This check comes first. A repeated order is then reported as a duplicate, even if its account can no longer
         // trade.
-        RejectReason reason = checkId(order.clientOrderId);
+        RejectReason reason = checkId(clientOrderId);
         if (reason == RejectReason.NULL_VAL) {
             reason = state.accounts.checkTrading(account, order.accountId);
         }
+        if (reason == RejectReason.NULL_VAL && order.hasOptions) {
+            reason = completeOptions(order, instrument, request);
+        }
         if (reason == RejectReason.NULL_VAL) {
-            reason = OrderFields.check(order, state.numbering.timestamp);
+            reason = FieldChecks.check(order, state.numbering.timestamp);
         }
         if (reason == RejectReason.NULL_VAL) {
             reason = checkPhase(instrument, order);
@@ -73,6 +81,12 @@ final class OrderCheck {
             reason = RejectReason.CAPACITY;
         }
         return reason == RejectReason.NULL_VAL ? checkRisk(order, instrument, request) : reason;
+    }
+
+    /** The phase comes first, because the quantity for an amount can depend on the book. */
+    private RejectReason completeOptions(OrderIntent order, Instrument instrument, OrderRequest request) {
+        RejectReason reason = checkPhase(instrument, order);
+        return reason == RejectReason.NULL_VAL ? options.complete(order, instrument, request) : reason;
     }
 
     private RejectReason checkId(ClientId id) {
@@ -100,21 +114,27 @@ final class OrderCheck {
     }
 
     /**
-     * Returns whether the exchange or the side of the book is full. Orders that cannot rest need no room and are always
-     * allowed.
+     * Returns whether the exchange or a side of the book is full. Orders that leave no open order need no room. An open
+     * order with options counts twice, which keeps room for its options and for the exit order of a bracket.
      */
     private boolean isFull(OrderIntent order, Instrument instrument) {
-        if (!order.timeInForce.rests() && !order.isStop()) {
+        int exits = order.hasOptions && order.options.isBracket() ? 1 : 0;
+        if (!order.timeInForce.rests() && !order.isStop() && exits == 0) {
             return false;
         }
-        int open = state.orders.count();
+        int open = state.orders.count() + state.contingent.count() + exits;
         if (open < Math.min(state.capacities.orders(), state.capacities.ordersPerSide())) {
             return false;
         }
-        Side side = order.buy ? Side.BUY : Side.SELL;
         return open >= state.capacities.orders()
-                || instrument.book.orderCount(side) + instrument.book.waitingCount(side)
-                        >= state.capacities.ordersPerSide();
+                || (order.buy && isFull(instrument, Side.BUY))
+                || ((!order.buy || exits != 0) && isFull(instrument, Side.SELL));
+    }
+
+    private boolean isFull(Instrument instrument, Side side) {
+        int reserved = side == Side.SELL && instrument.hasTriggers() ? instrument.triggers().orders : 0;
+        return instrument.book.orderCount(side) + instrument.book.waitingCount(side) + reserved
+                >= state.capacities.ordersPerSide();
     }
 
     private RejectReason checkRisk(OrderIntent order, Instrument instrument, OrderRequest request) {
@@ -130,8 +150,7 @@ final class OrderCheck {
             reason = state.rules.checkRate(account, state.numbering.timestamp);
         }
         if (reason == RejectReason.NULL_VAL
-                && order.hasPrice()
-                && Collar.rejects(instrument.book, order.buy, order.price, order.stopPrice)) {
+                && PriceChecks.isOutsideCollar(instrument.book, order.buy, order.price, order.stopPrice)) {
             reason = RejectReason.PRICE_COLLAR;
         }
         return reason == RejectReason.NULL_VAL ? checkFunds(order, instrument, value) : reason;
@@ -140,13 +159,13 @@ final class OrderCheck {
     /** Returns the value of the order in quote units without fee, or {@link Money#OVERFLOW}. */
     private long value(OrderIntent order, Instrument instrument, OrderRequest request) {
         if (order.hasPrice()) {
-            return instrument.value(order.price, order.quantity);
+            return instrument.value(order.highestPrice(), order.quantity);
         }
         if (order.isBudget()) {
             return order.funds > Money.MAX ? Money.OVERFLOW : order.funds;
         }
         if (order.isMarket()) {
-            instrument.book.estimate(request, estimate);
+            instrument.book.preview().estimate(request, estimate);
             return Money.multiply(estimate.value, instrument.tickQuoteUnits);
         }
         return instrument.value(order.stopPrice, order.quantity);
@@ -171,9 +190,7 @@ final class OrderCheck {
             held = instrument.baseUnits(order.quantity);
             return held < 0 ? RejectReason.VALUE_OVERFLOW : enough(base, held, RejectReason.INSUFFICIENT_SHARES);
         }
-        int feeBps =
-                order.hasPrice() ? Math.max(instrument.makerFeeBps, instrument.takerFeeBps) : instrument.takerFeeBps;
-        held = Money.withFee(value, feeBps, 0);
+        held = Money.withFee(value, instrument.highestFeeBps(order.hasPrice()), 0);
         if (held < 0 || instrument.baseUnits(order.quantity) < 0) {
             return RejectReason.VALUE_OVERFLOW;
         }

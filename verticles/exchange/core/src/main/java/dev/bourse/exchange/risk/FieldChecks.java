@@ -1,20 +1,25 @@
-package dev.bourse.exchange.core;
+package dev.bourse.exchange.risk;
 
+import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.OrderType;
 import dev.bourse.exchange.matching.TimeInForce;
+import dev.bourse.exchange.order.OptionFields;
+import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.exchange.protocol.RejectReason;
 
 /** Checks whether the fields of a new order are valid together, independent of the state of the exchange. */
-final class OrderFields {
-    private OrderFields() {}
+public final class FieldChecks {
+    private static final int MAX_TRAILING_BPS = 5_000;
+
+    private FieldChecks() {}
 
     /** Returns the reason for the first invalid field, or NULL_VAL. */
-    static RejectReason check(OrderIntent order, long timestampMicros) {
+    public static RejectReason check(OrderIntent order, long timestampMicros) {
         if (order.quantity < 1 || order.quantity > OrderRequest.MAX_QUANTITY) {
             return RejectReason.INVALID_QUANTITY;
         }
-        if (order.hasPrice() ? order.price < 1 : order.price != 0) {
+        if (!PriceChecks.isLimitValid(order)) {
             return RejectReason.INVALID_PRICE;
         }
         boolean plain = order.type == OrderType.LIMIT
@@ -22,6 +27,35 @@ final class OrderFields {
                 && (order.stopPrice | order.displayQuantity | order.minimumQuantity | order.expireTime | order.funds)
                         == 0;
         return plain ? RejectReason.NULL_VAL : checkRare(order, timestampMicros);
+    }
+
+    /** Returns why an order of this kind cannot have its options, or NULL_VAL. */
+    public static RejectReason checkOptions(OrderIntent order) {
+        OptionFields options = order.options;
+        if (options.amount != 0 && !isAmountValid(order)) {
+            return RejectReason.INVALID_ORDER_AMOUNT;
+        }
+        if (options.isOco()
+                && (order.type != OrderType.LIMIT || !order.timeInForce.rests() || order.displayQuantity != 0)) {
+            return RejectReason.INVALID_OCO;
+        }
+        if (options.isTrailing() && !(order.isStop() && isTrailValid(options))) {
+            return RejectReason.INVALID_TRAIL;
+        }
+        return options.isBracket() && (!order.buy || options.isOco())
+                ? RejectReason.INVALID_BRACKET
+                : RejectReason.NULL_VAL;
+    }
+
+    private static boolean isAmountValid(OrderIntent order) {
+        boolean needsQuantity = order.isBudget() || (order.isMarket() && order.timeInForce == TimeInForce.FOK);
+        return order.options.amount > 0 && order.options.amount <= Money.MAX && order.quantity == 0 && !needsQuantity;
+    }
+
+    private static boolean isTrailValid(OptionFields options) {
+        return options.trailingBps == 0
+                ? options.trailingDistance > 0 && options.trailingDistance < Money.MAX
+                : options.trailingDistance == 0 && options.trailingBps > 0 && options.trailingBps <= MAX_TRAILING_BPS;
     }
 
     private static RejectReason checkRare(OrderIntent order, long timestampMicros) {
@@ -35,7 +69,7 @@ final class OrderFields {
         if (!allowed) {
             return RejectReason.INVALID_TIME_IN_FORCE;
         }
-        if (order.isStop() ? order.stopPrice < 1 : order.stopPrice != 0) {
+        if (!PriceChecks.isStopValid(order)) {
             return RejectReason.INVALID_STOP_PRICE;
         }
         boolean rests = timeInForce.rests();

@@ -1,4 +1,4 @@
-package dev.bourse.exchange.core;
+package dev.bourse.exchange.order;
 
 import dev.bourse.exchange.matching.OrderType;
 import dev.bourse.exchange.matching.SelfTradePrevention;
@@ -10,7 +10,7 @@ import dev.bourse.exchange.protocol.PlaceOrderDecoder;
  * without a value is 0. If the command contains the value 0, the field is {@link #NOT_ALLOWED}, which every check
  * rejects.
  */
-final class OrderIntent {
+public final class OrderIntent {
     private static final int MAX_SIDE = 1;
     private static final int MAX_TYPE = OrderType.STOP_LIMIT.code();
     private static final int MAX_TIME_IN_FORCE = TimeInForce.FOK_BUDGET.code();
@@ -20,24 +20,27 @@ final class OrderIntent {
     /** Replaces the value 0 of an optional field, because 0 is not the same as no value. */
     private static final long NOT_ALLOWED = -1;
 
-    int accountId;
-    int instrumentId;
-    ClientId clientOrderId = new ClientId();
-    long price;
-    long quantity;
-    long stopPrice;
-    long displayQuantity;
-    long minimumQuantity;
-    long expireTime;
-    long funds;
-    boolean buy;
-    boolean postOnly;
-    OrderType type = OrderType.LIMIT;
-    TimeInForce timeInForce = TimeInForce.GTC;
-    SelfTradePrevention selfTradePrevention = SelfTradePrevention.NONE;
+    public int accountId;
+    public int instrumentId;
+    public long price;
+    public long quantity;
+    public long stopPrice;
+    public long displayQuantity;
+    public long minimumQuantity;
+    public long expireTime;
+    public long funds;
+    public boolean buy;
+    public boolean postOnly;
+    public OrderType type = OrderType.LIMIT;
+    public TimeInForce timeInForce = TimeInForce.GTC;
+    public SelfTradePrevention selfTradePrevention = SelfTradePrevention.NONE;
+    /** Whether {@link #options} apply. If not, they are all 0. */
+    public boolean hasOptions;
+
+    public final OptionFields options = new OptionFields();
 
     /** Reads a command. Returns false if an enumeration has an unknown code. */
-    boolean read(PlaceOrderDecoder command) {
+    public boolean read(PlaceOrderDecoder command) {
         accountId = command.accountId();
         instrumentId = command.instrumentId();
         price = optional(command.price());
@@ -85,25 +88,35 @@ final class OrderIntent {
         return value == PlaceOrderDecoder.priceNullValue() ? 0 : value == 0 ? NOT_ALLOWED : value;
     }
 
-    boolean isMarket() {
+    public boolean isMarket() {
         return type == OrderType.MARKET;
     }
 
-    boolean isBudget() {
+    public boolean isBudget() {
         return timeInForce == TimeInForce.FOK_BUDGET;
     }
 
-    boolean isStop() {
+    public boolean isStop() {
         return type == OrderType.STOP || type == OrderType.STOP_LIMIT;
     }
 
     /** Returns whether the order has a limit price. For a buy stop order, this is its maximum price. */
-    boolean hasPrice() {
+    public boolean hasPrice() {
         return switch (type) {
             case LIMIT -> !isBudget();
             case MARKET -> false;
             case STOP -> buy;
             case STOP_LIMIT -> true;
         };
+    }
+
+    /** Returns the highest limit that the order can get, from which the held amount of a buy is calculated. */
+    public long highestPrice() {
+        return hasOptions ? Math.max(price, options.ocoLimitPrice) : price;
+    }
+
+    /** Returns whether the core placed the order to sell what a bracket order has bought. */
+    public boolean isExit() {
+        return hasOptions && options.parentId != 0;
     }
 }

@@ -1,11 +1,14 @@
 package dev.bourse.exchange.matching;
 
-/** Checks new orders before anything changes. */
-final class OrderChecks {
+/**
+ * Decides whether the book can execute a request: that it is complete, and that conditions such as fill-or-kill and
+ * post-only hold. The book accepts any price. The exchange's rules for prices are in the package {@code risk}.
+ */
+final class Preconditions {
     private final BookState state;
     private final SweepEstimator estimator;
 
-    OrderChecks(BookState state, SweepEstimator estimator) {
+    Preconditions(BookState state, SweepEstimator estimator) {
         this.state = state;
         this.estimator = estimator;
     }

@@ -1,0 +1,149 @@
+package dev.bourse.exchange.core;
+
+import dev.bourse.exchange.account.Ledger;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.SetCancelTimerDecoder;
+import dev.bourse.exchange.snapshot.StateReader;
+import dev.bourse.exchange.snapshot.StateWriter;
+import java.util.Objects;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Timers that cancel orders unless they are restarted in time. The timer of a whole account is its dead man's switch. A
+ * gateway keeps restarting the timer of a connection, so the orders are also cancelled if the gateway dies. Not
+ * thread-safe.
+ */
+final class CancelTimers {
+    /** The connection id that means all orders of an account. */
+    static final long WHOLE_ACCOUNT = 0;
+
+    private static final int MAX_CONNECTIONS = 64;
+    private static final long MAX_TIMEOUT_MICROS = 86_400_000_000L;
+    private static final long REMOVE = SetCancelTimerDecoder.timeoutNullValue();
+
+    /** The key is the time of the cancellation, and the id is the number of the command that created the timer. */
+    private static final class Timer extends DueQueue.Entry {
+        final int accountId;
+        final long connectionId;
+
+        Timer(long id, int accountId, long connectionId) {
+            this.id = id;
+            this.accountId = accountId;
+            this.connectionId = connectionId;
+        }
+    }
+
+    private final CoreState state;
+    private final MassCancels massCancels;
+    private final OptionOutputs outputs;
+    private final DueQueue<Timer> queue = new DueQueue<>();
+    private final Int2ObjectHashMap<Long2ObjectHashMap<Timer>> byAccount = new Int2ObjectHashMap<>();
+
+    CancelTimers(CoreState state) {
+        this.state = state;
+        massCancels = new MassCancels(state);
+        outputs = new OptionOutputs(state.numbering);
+    }
+
+    /** Returns the time at which the first timer expires, or {@link Long#MAX_VALUE}. */
+    long first() {
+        return queue.firstKey();
+    }
+
+    boolean isRunning(int accountId, long connectionId) {
+        return find(accountId, connectionId) != null;
+    }
+
+    RejectReason set(SetCancelTimerDecoder command, CommandSubject subject) {
+        int accountId = command.accountId();
+        long connectionId = command.connectionId();
+        long timeout = command.timeout();
+        subject.set(accountId, 0, 0);
+        Timer timer = find(accountId, connectionId);
+        RejectReason reason = state.accounts.checkOpen(state.accounts.find(accountId));
+        if (reason != RejectReason.NULL_VAL) {
+            return reason;
+        }
+        if (timeout == REMOVE) {
+            if (timer != null) {
+                remove(timer);
+            }
+            outputs.timerSet(accountId, connectionId, 0);
+            return RejectReason.NULL_VAL;
+        }
+        if (timeout < 0 || timeout > MAX_TIMEOUT_MICROS) {
+            return RejectReason.INVALID_TIMEOUT;
+        }
+        if (timer == null) {
+            reason = connectionId == WHOLE_ACCOUNT ? RejectReason.NULL_VAL : checkRoom(accountId);
+            if (reason != RejectReason.NULL_VAL) {
+                return reason;
+            }
+            timer = add(state.numbering.commandNumber, accountId, connectionId);
+        }
+        queue.put(timer, state.numbering.timestamp + timeout);
+        outputs.timerSet(accountId, connectionId, timer.key);
+        expire(state.numbering.timestamp);
+        return RejectReason.NULL_VAL;
+    }
+
+    /** Cancels the orders of the timers that expire at or before a time, earliest first. */
+    void expire(long until) {
+        while (queue.size() > 0 && queue.firstKey() <= until) {
+            Timer timer = queue.first();
+            remove(timer);
+            massCancels.ofConnection(timer.accountId, timer.connectionId);
+        }
+    }
+
+    void save(StateWriter out) {
+        out.putLong(queue.size());
+        for (Timer timer : queue.byId()) {
+            out.putLong(timer.id);
+            out.putLong(timer.accountId);
+            out.putLong(timer.connectionId);
+            out.putLong(timer.key);
+        }
+    }
+
+    void load(StateReader in) {
+        queue.byId().forEach(this::remove);
+        int count = in.getInt("cancel timers", 0, Integer.MAX_VALUE);
+        for (int i = 0; i < count; i++) {
+            Timer timer = add(in.getLong(), in.getInt("account", 0, Ledger.MAX_ACCOUNT_ID), in.getLong());
+            queue.put(timer, in.getLong());
+        }
+    }
+
+    private RejectReason checkRoom(int accountId) {
+        Long2ObjectHashMap<Timer> timers = byAccount.get(accountId);
+        if (timers != null && timers.size() - (timers.containsKey(WHOLE_ACCOUNT) ? 1 : 0) >= MAX_CONNECTIONS) {
+            return RejectReason.MAX_CANCEL_TIMERS;
+        }
+        return queue.size() >= state.capacities.accounts() ? RejectReason.CAPACITY : RejectReason.NULL_VAL;
+    }
+
+    private @Nullable Timer find(int accountId, long connectionId) {
+        Long2ObjectHashMap<Timer> timers = byAccount.get(accountId);
+        return timers == null ? null : timers.get(connectionId);
+    }
+
+    private Timer add(long id, int accountId, long connectionId) {
+        Timer timer = new Timer(id, accountId, connectionId);
+        byAccount
+                .computeIfAbsent(accountId, added -> new Long2ObjectHashMap<>())
+                .put(connectionId, timer);
+        return timer;
+    }
+
+    private void remove(Timer timer) {
+        queue.remove(timer);
+        Long2ObjectHashMap<Timer> timers = Objects.requireNonNull(byAccount.get(timer.accountId));
+        timers.remove(timer.connectionId);
+        if (timers.isEmpty()) {
+            byAccount.remove(timer.accountId);
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package dev.bourse.exchange.core;
+
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.matching.OrderRequest;
+import dev.bourse.exchange.matching.OrderTerms;
+import dev.bourse.exchange.matching.OrderType;
+import dev.bourse.exchange.matching.Phase;
+import dev.bourse.exchange.matching.SelfTradePrevention;
+import dev.bourse.exchange.matching.TimeInForce;
+import dev.bourse.exchange.order.OptionFields;
+import dev.bourse.exchange.order.OrderIntent;
+
+/**
+ * Lets contingent orders follow the trades of a command, after the book has finished and triggered its own stop orders.
+ * All of it happens within the command. Not thread-safe.
+ *
+ * <ul>
+ *   <li>A <em>one-cancels-other</em> order is one order with one held amount. It rests as a limit order, and becomes
+ *       its stop leg at the stop price. Its legs can therefore never trade more than its quantity together.
+ *   <li>A <em>trailing stop</em> is a stop order of the book, which is replaced after each new best price.
+ *   <li>A <em>bracket</em> order is a buy. What it has bought goes into an exit order, before any other command can use
+ *       the shares.
+ * </ul>
+ */
+final class Contingencies {
+    private final CoreState state;
+    private final OrderTerms terms = new OrderTerms();
+    private final OrderIntent exit = new OrderIntent();
+    private final ClientId noClientId = new ClientId();
+    private final OrderRequest request = new OrderRequest();
+
+    Contingencies(CoreState state) {
+        this.state = state;
+        exit.hasOptions = true;
+        exit.selfTradePrevention = SelfTradePrevention.CANCEL_RESTING;
+    }
+
+    /** Call it after each call of a book that can cause trades. */
+    void follow(Instrument instrument) {
+        if (instrument.hasTriggers()) {
+            followAll(instrument);
+        }
+    }
+
+    private void followAll(Instrument instrument) {
+        // Prices come first, so that a new exit order never reacts to a trade that is older than the last one.
+        followPrices(instrument);
+        for (ContingentOrder bracket = state.contingent.firstUnprotected();
+                bracket != null;
+                bracket = state.contingent.firstUnprotected()) {
+            protect(instrument, bracket);
+            followPrices(instrument);
+        }
+    }
+
+    private void followPrices(Instrument instrument) {
+        PriceTriggers triggers = instrument.triggers();
+        OrderBook book = instrument.book;
+        if (book.lastPrice() != OrderBook.NO_PRICE) {
+            triggers.traded(book.lastPrice());
+        }
+        while (triggers.hasTrades()) {
+            long low = triggers.low;
+            long high = triggers.high;
+            triggers.clearTrades();
+            while (triggers.rising.firstKey() <= high && book.phase() == Phase.CONTINUOUS) {
+                react(instrument, triggers.rising.first(), high);
+            }
+            while (triggers.falling.firstKey() <= -low && book.phase() == Phase.CONTINUOUS) {
+                react(instrument, triggers.falling.first(), low);
+            }
+        }
+    }
+
+    private void react(Instrument instrument, ContingentOrder order, long tradedPrice) {
+        instrument.book.find(order.id, terms);
+        if (order.options.isOco()) {
+            switchLegs(instrument, order);
+        } else {
+            trail(instrument, order, tradedPrice);
+        }
+    }
+
+    private void switchLegs(Instrument instrument, ContingentOrder order) {
+        long stopPrice = order.options.ocoStopPrice;
+        long limit = order.options.ocoLimitPrice;
+        state.contingent.triggered(instrument, state.orders.find(order.id));
+        announceChange(0, 0);
+        instrument.book.automatic().trigger(order.id, stopPrice, limit);
+    }
+
+    /** Moves the stop price and the limit. The limit of a buy only falls, so it never needs more money. */
+    private void trail(Instrument instrument, ContingentOrder order, long bestPrice) {
+        instrument.triggers().awaitBetter(order, bestPrice);
+        long stopPrice = order.options.trailingStop(order.buy, bestPrice);
+        if (order.buy ? stopPrice >= terms.stopPrice : stopPrice <= terms.stopPrice) {
+            return;
+        }
+        long moved = terms.type == OrderType.STOP ? 0 : Math.max(1, terms.price + (stopPrice - terms.stopPrice));
+        long limit = instrument.value(moved, terms.remaining) == Money.OVERFLOW ? terms.price : moved;
+        announceChange(0, stopPrice);
+        instrument.book.replace(order.id, order.accountId, limit, terms.filled + terms.remaining, stopPrice);
+    }
+
+    private void protect(Instrument instrument, ContingentOrder bracket) {
+        long lots = bracket.unprotected;
+        long exitId = bracket.exitId;
+        int open = state.orders.find(exitId);
+        if (open < 0) {
+            placeExit(instrument, bracket);
+            return;
+        }
+        state.contingent.protectFirst(exitId);
+        instrument.book.find(exitId, terms);
+        OptionFields options = state.contingent.get(open).options;
+        announceChange(lots, options.isOco() ? options.ocoStopPrice : terms.stopPrice);
+        instrument.book.automatic().increase(exitId, lots);
+    }
+
+    /** Risk limits do not apply, because the order only sells what was just bought. */
+    private void placeExit(Instrument instrument, ContingentOrder bracket) {
+        OptionFields prices = bracket.options;
+        boolean rests = prices.takeProfitPrice != 0;
+        exit.accountId = bracket.accountId;
+        exit.instrumentId = instrument.id;
+        exit.quantity = bracket.unprotected;
+        exit.price = rests ? prices.takeProfitPrice : prices.stopLossLimitPrice;
+        exit.stopPrice = rests ? 0 : prices.stopLossPrice;
+        exit.type = rests ? OrderType.LIMIT : exit.price == 0 ? OrderType.STOP : OrderType.STOP_LIMIT;
+        exit.timeInForce = exit.type == OrderType.STOP ? TimeInForce.IOC : TimeInForce.GTC;
+        exit.options.ocoStopPrice = rests ? prices.stopLossPrice : 0;
+        exit.options.ocoLimitPrice = rests ? prices.stopLossLimitPrice : 0;
+        exit.options.parentId = bracket.id;
+        noClientId.setAccount(exit.accountId);
+
+        long exitId = state.orders.nextOrderId();
+        state.contingent.protectFirst(exitId);
+        OrderCommands.fill(request, exitId, exit, instrument);
+        state.settlement
+                .incoming()
+                .place(
+                        exit,
+                        noClientId,
+                        instrument.baseUnits(exit.quantity),
+                        state.accounts.find(exit.accountId),
+                        state.exposures.find(exit.accountId, instrument.holding));
+        instrument.book.automatic().place(request);
+    }
+
+    /** Describes a change of the order in {@link #terms} to the settlement. */
+    private void announceChange(long moreLots, long stopPrice) {
+        state.settlement
+                .incoming()
+                .replace(terms.remaining, terms.filled + terms.remaining + moreLots, stopPrice, /* byCore= */ true);
+    }
+}

@@ -1,0 +1,14 @@
+package dev.bourse.exchange.core;
+
+import dev.bourse.exchange.order.OptionFields;
+
+/** The options of an open order, and their state. The id is that of the order. Reusable object. */
+final class ContingentOrder extends DueQueue.Entry {
+    final OptionFields options = new OptionFields();
+    int accountId;
+    boolean buy;
+    /** The latest exit order of a bracket, which may have ended, or 0. */
+    long exitId;
+    /** Lots that a bracket order has bought and that are in no exit order yet. Always 0 between two commands. */
+    long unprotected;
+}

@@ -1,0 +1,51 @@
+package dev.bourse.exchange.core;
+
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.matching.BookPreview;
+import dev.bourse.exchange.matching.OrderRequest;
+import dev.bourse.exchange.matching.SweepEstimate;
+import dev.bourse.exchange.protocol.RejectReason;
+
+/**
+ * Reports what an admitted order would do, and changes nothing. Its request only sees displayed quantity, so neither
+ * the verdict nor the fills reveal iceberg orders. Not thread-safe.
+ */
+final class DryRun {
+    private static final int LEVELS = 10;
+
+    private final OptionOutputs outputs;
+    private final SweepEstimate trades = new SweepEstimate(LEVELS);
+    private final SweepEstimate noTrades = new SweepEstimate();
+
+    DryRun(OutputNumbering numbering) {
+        outputs = new OptionOutputs(numbering);
+    }
+
+    /** Returns why the book would reject the order, or NULL_VAL after it has written the outputs. */
+    RejectReason run(Instrument instrument, OrderRequest request, long held) {
+        BookPreview book = instrument.book.preview();
+        RejectReason reason = ProtocolReasons.of(book.check(request));
+        if (reason != RejectReason.NULL_VAL) {
+            return reason;
+        }
+        boolean waits = book.waits(request);
+        SweepEstimate estimate = waits ? noTrades : trades;
+        if (!waits) {
+            book.estimate(request, estimate);
+        }
+        for (int i = 0; i < estimate.levels; i++) {
+            outputs.fillPreviewed(estimate.prices[i], estimate.quantities[i]);
+        }
+        boolean staysOpen = waits || (request.timeInForce.rests() && !estimate.cancelsRest);
+        long value = estimate.value * instrument.tickQuoteUnits;
+        outputs.preview()
+                .quantity(request.quantity)
+                .filled(estimate.quantity)
+                .remaining(staysOpen ? request.quantity - estimate.quantity : 0)
+                .value(value)
+                .fee(Money.fee(value, instrument.takerFeeBps))
+                .held(held);
+        outputs.sendPreview();
+        return RejectReason.NULL_VAL;
+    }
+}

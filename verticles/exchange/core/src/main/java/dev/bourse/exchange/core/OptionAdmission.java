@@ -1,0 +1,65 @@
+package dev.bourse.exchange.core;
+
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.matching.OrderRequest;
+import dev.bourse.exchange.matching.SweepEstimate;
+import dev.bourse.exchange.order.OptionFields;
+import dev.bourse.exchange.order.OrderIntent;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.risk.FieldChecks;
+import dev.bourse.exchange.risk.PriceChecks;
+
+/**
+ * Admits the options of a new order, and calculates what they leave open: the quantity for an amount of money, and the
+ * first stop price of a trailing stop. Not thread-safe.
+ */
+final class OptionAdmission {
+    private final CoreState state;
+    private final SweepEstimate estimate = new SweepEstimate();
+
+    OptionAdmission(CoreState state) {
+        this.state = state;
+    }
+
+    /** Completes the order and its request. Returns the reason for a rejection, or NULL_VAL. */
+    RejectReason complete(OrderIntent order, Instrument instrument, OrderRequest request) {
+        OptionFields options = order.options;
+        if (options.connectionId != 0 && !state.cancelTimers.isRunning(order.accountId, options.connectionId)) {
+            return RejectReason.CONNECTION_EXPIRED;
+        }
+        RejectReason reason = FieldChecks.checkOptions(order);
+        if (reason != RejectReason.NULL_VAL) {
+            return reason;
+        }
+        long last = instrument.book.lastPrice();
+        if (options.isTrailing() && order.stopPrice == 0 && last != OrderBook.NO_PRICE) {
+            order.stopPrice = options.trailingStop(order.buy, last);
+            request.stopPrice = order.stopPrice;
+        }
+        reason = PriceChecks.checkWithOptions(instrument.book, order);
+        if (reason == RejectReason.NULL_VAL && options.amount != 0) {
+            order.quantity = lotsForAmount(order, instrument, request);
+            request.quantity = order.quantity;
+            reason = order.quantity == 0 ? RejectReason.INVALID_ORDER_AMOUNT : reason;
+        }
+        long exitLimit = Math.max(options.takeProfitPrice, options.stopLossLimitPrice);
+        return reason == RejectReason.NULL_VAL
+                        && order.quantity > 0
+                        && instrument.value(exitLimit, order.quantity) == Money.OVERFLOW
+                ? RejectReason.VALUE_OVERFLOW
+                : reason;
+    }
+
+    /** A buy costs at most the amount with its fee. A sell is worth at most the amount at its price, without fee. */
+    private long lotsForAmount(OrderIntent order, Instrument instrument, OrderRequest request) {
+        long amount = order.options.amount;
+        long value = order.buy ? Money.withoutFee(amount, instrument.highestFeeBps(order.hasPrice())) : amount;
+        long ticks = value / instrument.tickQuoteUnits;
+        if (order.isMarket()) {
+            instrument.book.preview().estimateUpTo(request, ticks, estimate);
+            return estimate.quantity;
+        }
+        return ticks / (order.hasPrice() ? order.highestPrice() : order.stopPrice);
+    }
+}

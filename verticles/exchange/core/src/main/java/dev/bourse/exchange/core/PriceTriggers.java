@@ -1,0 +1,48 @@
+package dev.bourse.exchange.core;
+
+import dev.bourse.exchange.matching.OrderBook;
+
+/**
+ * The one-cancels-other orders and trailing stops of an instrument, by the price that each waits for. Not thread-safe.
+ */
+final class PriceTriggers {
+    /** Orders that wait for a trade at their key or above. */
+    final DueQueue<ContingentOrder> rising = new DueQueue<>();
+    /** Orders that wait for a trade at their negated key or below. */
+    final DueQueue<ContingentOrder> falling = new DueQueue<>();
+    /** Number of the instrument's open orders with options. */
+    int orders;
+    /** Range of the trades that the orders have not followed yet. Always empty between two commands. */
+    long low = Long.MAX_VALUE;
+
+    long high = Long.MIN_VALUE;
+
+    void traded(long price) {
+        low = Math.min(low, price);
+        high = Math.max(high, price);
+    }
+
+    boolean hasTrades() {
+        return low <= high;
+    }
+
+    void clearTrades() {
+        low = Long.MAX_VALUE;
+        high = Long.MIN_VALUE;
+    }
+
+    /** Lets a one-cancels-other order wait for its stop price. */
+    void awaitStop(ContingentOrder order) {
+        long stopPrice = order.options.ocoStopPrice;
+        queueOf(order).put(order, order.buy ? stopPrice : -stopPrice);
+    }
+
+    /** Lets a trailing stop wait for a better price than this one, or with {@link OrderBook#NO_PRICE} for any. */
+    void awaitBetter(ContingentOrder order, long price) {
+        queueOf(order).put(order, price == OrderBook.NO_PRICE ? Long.MIN_VALUE : (order.buy ? -price : price) + 1);
+    }
+
+    DueQueue<ContingentOrder> queueOf(ContingentOrder order) {
+        return order.options.isOco() == order.buy ? rising : falling;
+    }
+}

@@ -1,0 +1,63 @@
+package dev.bourse.exchange.matching;
+
+/**
+ * Changes that the owner of a book makes for contingent orders. They follow from orders that were accepted before, so
+ * the book never rejects them, even if it is closed. The caller must pass valid requests and open orders.
+ */
+public final class AutomaticChanges {
+    private final BookState state;
+    private final OrderStore store;
+    private final OrderEntry entry;
+    private final Stops stops;
+
+    AutomaticChanges(BookState state, OrderEntry entry, Stops stops) {
+        this.state = state;
+        this.store = state.store;
+        this.entry = entry;
+        this.stops = stops;
+    }
+
+    /** Places a stop order, or a limit order that can rest. */
+    public void place(OrderRequest request) {
+        entry.place(request);
+        stops.trigger();
+    }
+
+    /** Adds to the open quantity of an order, which loses its priority. */
+    public void increase(long orderId, long by) {
+        int order = store.find(orderId);
+        int flags = store.flags(order);
+        long quantity = store.remaining(order) + by;
+        takeOut(order, store.records[order + OrderStore.PRICE], quantity);
+        if ((flags & OrderFlags.WAITING) == 0) {
+            entry.enter(order, flags, quantity);
+        } else {
+            entry.enterStop(order, flags, quantity);
+        }
+        stops.trigger();
+    }
+
+    /**
+     * Turns a resting order without hidden quantity into a triggered stop order. The phase must be continuous.
+     *
+     * @param price new limit, or 0 for a market order
+     */
+    public void trigger(long orderId, long stopPrice, long price) {
+        int order = store.find(orderId);
+        int flags = store.flags(order);
+        long quantity = store.remaining(order);
+        takeOut(order, price, quantity);
+        if ((flags & OrderFlags.EXPIRES) == 0) {
+            store.addDetails(order);
+        }
+        store.setDetail(order, OrderStore.STOP_PRICE, stopPrice);
+        entry.enterTriggered(order, price == 0 ? flags | OrderFlags.NO_LIMIT : flags, quantity);
+        stops.trigger();
+    }
+
+    private void takeOut(int order, long price, long quantity) {
+        state.unlink(order, store.flags(order));
+        store.records[order + OrderStore.PRICE] = price;
+        state.listener.replaced(state.view(order, price, quantity), false);
+    }
+}

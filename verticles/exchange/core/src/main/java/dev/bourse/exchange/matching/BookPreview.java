@@ -1,0 +1,46 @@
+package dev.bourse.exchange.matching;
+
+/** Calculates what an order would do in a book. It changes nothing and does not notify the listener. */
+public final class BookPreview {
+    private final BookState state;
+    private final SweepEstimator estimator;
+    private final Preconditions preconditions;
+
+    BookPreview(BookState state, SweepEstimator estimator, Preconditions preconditions) {
+        this.state = state;
+        this.estimator = estimator;
+        this.preconditions = preconditions;
+    }
+
+    /** Returns why the book would reject a new order, or {@link RejectReason#NONE}. */
+    public RejectReason check(OrderRequest request) {
+        return preconditions.checkNew(request);
+    }
+
+    /** Returns whether a new order would wait for its stop price or for the end of an auction. */
+    public boolean waits(OrderRequest request) {
+        boolean stop = request.type == OrderType.STOP || request.type == OrderType.STOP_LIMIT;
+        return state.phase != Phase.CONTINUOUS || (stop && !state.isReached(request.side.code(), request.stopPrice));
+    }
+
+    /**
+     * Estimates what an order that does not wait would trade at once, with its self-trade prevention. If the order is
+     * placed next, the total value of its trades does not exceed the estimate.
+     */
+    public void estimate(OrderRequest request, SweepEstimate out) {
+        estimator.estimate(request, limit(request), request.quantity, SweepEstimator.ANY_VALUE, out);
+    }
+
+    /** Estimates the same for the highest quantity that is worth at most a value, in ticks times lots. */
+    public void estimateUpTo(OrderRequest request, long value, SweepEstimate out) {
+        estimator.estimate(request, limit(request), OrderRequest.MAX_QUANTITY, value, out);
+    }
+
+    private long limit(OrderRequest request) {
+        int side = request.side.code();
+        boolean anyPrice = request.type == OrderType.MARKET
+                || request.type == OrderType.STOP
+                || request.timeInForce == TimeInForce.FOK_BUDGET;
+        return anyPrice ? state.guard.limit(side) : BookState.limit(BookState.key(side, request.price));
+    }
+}

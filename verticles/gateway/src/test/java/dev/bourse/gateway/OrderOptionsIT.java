@@ -1,0 +1,199 @@
+package dev.bourse.gateway;
+
+import static dev.bourse.gateway.TestGateway.expect;
+import static dev.bourse.gateway.TestGateway.order;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.shared.cluster.Eventually;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code docs/orders.md} describes, by REST and WebSocket with the real core. */
+class OrderOptionsIT {
+    @TempDir
+    static Path folder;
+
+    private static TestGateway gateway;
+    private static String ann;
+    private static String bob;
+
+    @BeforeAll
+    static void start() throws Exception {
+        gateway = TestGateway.start(folder, TestGateway.UNLIMITED);
+        String operator = gateway.operator();
+        gateway.openMarket(operator);
+        ann = gateway.user(operator, "ann", "trader");
+        bob = gateway.user(operator, "bob", "trader");
+        gateway.openAccount(operator, ann);
+        gateway.openAccount(operator, bob);
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        gateway.close();
+    }
+
+    @BeforeEach
+    void emptyTheBook() {
+        expect(200, gateway.call("DELETE", "/v1/orders/all", ann, null));
+        expect(200, gateway.call("DELETE", "/v1/orders/all", bob, null));
+        trade("100");
+    }
+
+    @Test
+    void theExitOfABracketIsAnOcoOrderThatCanBeChanged() throws Exception {
+        try (SocketClient client = new SocketClient(gateway).logIn(ann)) {
+            String entry = place(
+                    ann,
+                    order("buy", "100", "2")
+                            .put("takeProfitPrice", "105")
+                            .put("stopLossPrice", "97")
+                            .put("stopLossLimitPrice", "96"));
+            assertThat(fields(read(entry), "takeProfitPrice", "stopLossPrice")).isEqualTo("105.00 97.00");
+            client.send("{\"type\":\"subscribe\"}");
+            client.next();
+
+            place(bob, order("sell", "100", "2"));
+
+            assertThat(client.next().getString("event")).isEqualTo("executed");
+            JsonObject exit = client.next();
+            assertThat(fields(
+                            exit, "event", "orderType", "quantity", "price", "stopPrice", "stopLimitPrice", "parentId"))
+                    .isEqualTo("accepted oco 2.0 105.00 97.00 96.00 " + entry);
+            expect(
+                    200,
+                    gateway.call(
+                            "PUT", "/v1/order/" + exit.getString("orderId"), ann, JsonObject.of("stopPrice", "99")));
+            assertThat(fields(client.next(), "event", "stopPrice", "stopLimitPrice"))
+                    .isEqualTo("replaced 99.00 98.00");
+
+            trade("99");
+
+            assertThat(fields(read(exit.getString("orderId")), "price", "triggered"))
+                    .isEqualTo("98.00 true");
+        }
+    }
+
+    @Test
+    void aTrailingStopForAnAmountShowsItsStopPriceAndIsPlacedOnce() {
+        JsonObject order = JsonObject.of("symbol", "ACMEUSD", "side", "sell", "orderType", "stop")
+                .put("amount", "200")
+                .put("trailingDistance", "2")
+                .put("clientOrderId", "trail");
+        String id = place(ann, order);
+
+        trade("103");
+
+        assertThat(fields(read(id), "quantity", "stopPrice", "trailingDistance"))
+                .isEqualTo("2.0 101.00 2.00");
+        assertThat(fields(post("/v1/order", order), "id", "repeated")).isEqualTo(id + " true");
+        assertThat(gateway.call("POST", "/v1/order", ann, order.put("trailingDistance", "3"))
+                        .code())
+                .isEqualTo("duplicate-client-order-id");
+    }
+
+    @Test
+    void aDryRunHasTheCostOrTheReasonForARejection() {
+        place(bob, order("sell", "100", "1"));
+        place(bob, order("sell", "101", "1"));
+
+        JsonObject accepted = post("/v1/order/preview", order("buy", "101", "3"));
+        JsonObject rejected = post("/v1/order/preview", order("buy", "200", "3"));
+
+        assertThat(fields(accepted, "accepted", "filledQuantity", "remainingQuantity", "fee", "total", "held"))
+                .isEqualTo("true 2.0 1.0 0.402 201.402 303.606");
+        assertThat(accepted.getJsonArray("fills"))
+                .containsExactly(
+                        JsonObject.of("price", "100.00", "quantity", "1.0"),
+                        JsonObject.of("price", "101.00", "quantity", "1.0"));
+        assertThat(fields(rejected.getJsonObject("problem"), "code", "field")).isEqualTo("price-collar price");
+    }
+
+    @Test
+    void eachCommandOfABatchHasItsOwnResult() {
+        String id = place(ann, order("buy", "95", "1"));
+        JsonArray commands = JsonArray.of(
+                JsonObject.of("place", order("buy", "96", "1").put("clientOrderId", "brief")),
+                JsonObject.of("place", order("buy", "96.01", "1")),
+                JsonObject.of("place", order("sell", "101", "99999")),
+                JsonObject.of("replace", JsonObject.of("id", id, "price", "94")),
+                JsonObject.of("cancel", JsonObject.of("id", "client:brief")));
+
+        JsonArray results =
+                post("/v1/orders/batch", JsonObject.of("commands", commands)).getJsonArray("results");
+
+        assertThat(results)
+                .map(result -> ((JsonObject) result).getInteger("status"))
+                .containsExactly(201, 400, 422, 200, 200);
+        assertThat(read(id).getString("price")).isEqualTo("94.00");
+    }
+
+    @Test
+    void theDeadMansSwitchCancelsAllOrders() {
+        String id = place(ann, order("buy", "100", "1"));
+        JsonObject set = post("/v1/orders/cancel-after", JsonObject.of("seconds", 2));
+        assertThat(set.getLong("cancelTime") - set.getLong("time")).isEqualTo(2_000_000);
+
+        gateway.nowNanos.addAndGet(2_000_000_000L);
+
+        assertThat(place(bob, order("sell", "100", "1"))).isNotEqualTo(id);
+        assertThat(read(id).getString("cancelReason")).isEqualTo("dead-mans-switch");
+    }
+
+    @Test
+    void aClosedConnectionCancelsOnlyItsOwnOrders() throws Exception {
+        String other = place(ann, order("buy", "95", "1"));
+        SocketClient client = new SocketClient(gateway).logIn(ann);
+        String id = client.placeUntilDisconnect(5, order("buy", "96", "1"));
+        assertThat(fields(read(id), "status", "cancelOnDisconnect")).isEqualTo("new true");
+
+        client.close();
+
+        Eventually.equal("disconnected", () -> fields(read(id), "cancelReason"));
+        assertThat(read(other).getString("status")).isEqualTo("new");
+    }
+
+    @Test
+    void aSilentClientCountsAsDisconnected() throws Exception {
+        try (SocketClient client = new SocketClient(gateway).logIn(ann)) {
+            String id = client.placeUntilDisconnect(5, order("buy", "96", "1"));
+
+            gateway.nowNanos.addAndGet(6_000_000_000L);
+
+            assertThat(client.closed.get(60, TimeUnit.SECONDS)).startsWith("4009 ");
+            Eventually.equal("disconnected", () -> fields(read(id), "cancelReason"));
+        }
+    }
+
+    private static void trade(String price) {
+        place(bob, order("buy", price, "1"));
+        place(ann, order("sell", price, "1"));
+    }
+
+    private static String place(String token, JsonObject order) {
+        return expect(201, gateway.call("POST", "/v1/order", token, order))
+                .json()
+                .getString("id");
+    }
+
+    private static JsonObject post(String path, JsonObject body) {
+        return expect(200, gateway.call("POST", path, ann, body)).json();
+    }
+
+    private static JsonObject read(String id) {
+        return expect(200, gateway.call("GET", "/v1/order/" + id, ann, null)).json();
+    }
+
+    private static String fields(JsonObject json, String... names) {
+        return Stream.of(names).map(name -> String.valueOf(json.getValue(name))).collect(Collectors.joining(" "));
+    }
+}
