@@ -1,6 +1,7 @@
 package dev.bourse.bench.analyse;
 
 import dev.bourse.bench.process.ChildJvm;
+import dev.bourse.shared.process.GroupJars;
 import dev.bourse.standalone.analyse.AnalyseCommand;
 import dev.bourse.tables.DuckDb;
 import java.io.IOException;
@@ -97,7 +98,8 @@ public final class AnalyseBench {
             statement.execute("COPY (SELECT " + kind.columns + " FROM (" + trades + ")) TO "
                     + DuckDb.literal(file.toString()) + " (" + kind.format + ")");
         }
-        try (ChildJvm analyse = ChildJvm.start(HEAP, Measured.class, file, "--out", folder.resolve("result"))) {
+        List<String> flags = List.of("-Xmx" + HEAP, "@" + GroupJars.root().resolve("verticles/standalone/files.flags"));
+        try (ChildJvm analyse = ChildJvm.start(flags, Measured.class, file, "--out", folder.resolve("result"))) {
             String written = analyse.await("written").replaceFirst(" in .*", "").strip();
             String rate = analyse.await("time").replaceFirst(".*: (\\S+) rows/s.*", "$1");
             System.out.printf(

@@ -27,7 +27,13 @@ public final class ChildJvm implements AutoCloseable {
 
     /** Starts the main method of a class with the flags of this build and a heap such as {@code 1g}. */
     public static ChildJvm start(String heap, Class<?> main, Object... arguments) {
-        List<String> command = JavaCommand.of(main, "-XX:+UseCompactObjectHeaders", "-Xmx" + heap);
+        return start(List.of("-Xmx" + heap), main, arguments);
+    }
+
+    /** Starts the main method of a class with further flags. */
+    public static ChildJvm start(List<String> flags, Class<?> main, Object... arguments) {
+        List<String> command = JavaCommand.of(main, "-XX:+UseCompactObjectHeaders");
+        command.addAll(1, flags);
         for (Object argument : arguments) {
             command.add(argument.toString());
         }

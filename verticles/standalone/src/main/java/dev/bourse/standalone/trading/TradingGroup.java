@@ -151,7 +151,7 @@ public final class TradingGroup implements Group {
      */
     public ExchangeConnection connect(Duration answerTimeout) {
         return exchange.node()
-                .orElseThrow()
+                .orElseThrow(() -> new NoSuchElementException("its node is still starting"))
                 .connect(answerTimeout, error -> LOG.warn("error in the connection to the exchange", error));
     }
 
