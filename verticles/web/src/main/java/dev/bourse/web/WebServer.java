@@ -1,5 +1,6 @@
 package dev.bourse.web;
 
+import dev.bourse.shared.bar.Bar;
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.http.HttpListener;
 import dev.bourse.shared.indicator.Indicator;
@@ -18,6 +19,7 @@ import dev.bourse.web.observe.OwnerQueries;
 import dev.bourse.web.proxy.ApiProxy;
 import dev.bourse.web.proxy.Upstream;
 import dev.bourse.web.proxy.Upstreams;
+import dev.bourse.web.rest.CandleLookup;
 import dev.bourse.web.rest.RestApi;
 import dev.bourse.web.site.SecurityHandler;
 import dev.bourse.web.site.StaticFileHandler;
@@ -36,6 +38,7 @@ import io.vertx.ext.web.handler.BodyHandler;
 import io.vertx.ext.web.handler.sockjs.SockJSHandler;
 import io.vertx.ext.web.handler.sockjs.SockJSHandlerOptions;
 import io.vertx.ext.web.handler.sockjs.Transport;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -218,11 +221,9 @@ public final class WebServer extends VerticleBase {
     private void refresh(Charts.BarRequest request, OwnerQueries owners, HistoryQueries history) {
         Chart chart = request.chart();
         owners.bars(chart.instrument().id(), chart.period(), request.limit())
-                .compose(bars -> history.candles(
-                                chart.instrument(),
-                                chart.period(),
-                                chart.needsWarmUp(bars) ? Chart.BARS + Indicator.WARM_UP_BARS : 0,
-                                bars)
+                .compose(bars -> (chart.needsWarmUp(bars)
+                                ? warmUp(chart, owners, history)
+                                : Future.succeededFuture(bars))
                         .onSuccess(warmUp -> charts.answered(request, bars, warmUp)))
                 .onFailure(failure -> {
                     if (failure instanceof ReplyException reply && reply.failureCode() == 400) {
@@ -231,6 +232,12 @@ public final class WebServer extends VerticleBase {
                         charts.failed(request);
                     }
                 });
+    }
+
+    private Future<List<Bar>> warmUp(Chart chart, OwnerQueries owners, HistoryQueries history) {
+        return new CandleLookup(vertx, owners, history, upstreams.simulation())
+                .before(chart.instrument(), chart.period(), Chart.BARS + Indicator.WARM_UP_BARS, CandleLookup.NOW)
+                .map(CandleLookup.Found::all);
     }
 
     private void setInstruments(Universe universe) {

@@ -45,13 +45,9 @@ public final class HistoryQueries {
      * Returns up to {@code limit} candles. After a restart of the whole cluster, the analysis has only a part of its
      * oldest candle. Then that candle comes from the history, too.
      *
-     * @param newest the candles of the analysis, oldest first
+     * @param analysed the candles of the analysis, oldest first
+     * @param end only candles that start before this time in microseconds
      */
-    public Future<List<Bar>> candles(Instrument instrument, BarSize period, int limit, List<Bar> newest) {
-        return candlesBefore(instrument, period, limit, newest, Long.MAX_VALUE);
-    }
-
-    /** As {@link #candles}, but only those that start before a time in microseconds. */
     public Future<List<Bar>> candlesBefore(
             Instrument instrument, BarSize period, int limit, List<Bar> analysed, long end) {
         List<Bar> newest = analysed.stream().filter(bar -> bar.start() < end).toList();

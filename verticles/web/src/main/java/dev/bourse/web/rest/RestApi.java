@@ -1,6 +1,5 @@
 package dev.bourse.web.rest;
 
-import dev.bourse.shared.bar.Bar;
 import dev.bourse.shared.bar.BarSize;
 import dev.bourse.shared.bus.SignalRequest;
 import dev.bourse.shared.calendar.Period;
@@ -59,9 +58,6 @@ public final class RestApi {
 
     /** Number of an instrument's signals that are searched for the newest one of each engine. */
     private static final int SIGNALS_OF_STATE = 200;
-
-    /** With an end time, this many of the newest candles of the analysis are searched. */
-    private static final int SEARCHED_BARS = 5_000;
 
     private static final int RETRY_SECONDS = 1;
     private static final int MAX_BODY_BYTES = 32 * 1024;
@@ -186,24 +182,15 @@ public final class RestApi {
                 parameter(request, "indicators", Indicator::parseAll).orElse(List.of());
         int limit = request.number("limit", 300);
         int needed = limit + (indicators.isEmpty() ? 0 : Indicator.WARM_UP_BARS);
-        long end = request.whole("endTime", Long.MAX_VALUE);
+        long end = request.whole("endTime", CandleLookup.NOW);
         Optional<Simulation> inventor = simulation
                 .get()
                 .filter(present ->
                         request.text("simulated").map(Boolean::parseBoolean).orElse(false));
-        return owners.bars(instrument.id(), period, end == Long.MAX_VALUE ? needed : Math.max(needed, SEARCHED_BARS))
-                .compose(newest -> history.candlesBefore(instrument, period, needed, newest, end))
-                .compose(real -> vertx.executeBlocking(
-                        () -> {
-                            List<Bar> invented = inventor.map(market -> market.past(
-                                            instrument.symbol(),
-                                            period,
-                                            real.stream().findFirst(),
-                                            end,
-                                            needed - real.size()))
-                                    .orElse(List.of());
-                            return Documents.candles(instrument, period, indicators, invented, real, limit);
-                        },
+        return new CandleLookup(vertx, owners, history, inventor)
+                .before(instrument, period, needed, end)
+                .compose(found -> vertx.executeBlocking(
+                        () -> Documents.candles(instrument, period, indicators, found.invented(), found.real(), limit),
                         false));
     }
 

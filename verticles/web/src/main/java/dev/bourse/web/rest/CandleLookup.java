@@ -1,0 +1,52 @@
+package dev.bourse.web.rest;
+
+import dev.bourse.shared.bar.Bar;
+import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.web.observe.HistoryQueries;
+import dev.bourse.web.observe.OwnerQueries;
+import dev.bourse.web.proxy.Simulation;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds candles in the analysis, then in the history, then in the simulation. REST and the charts of frames both use
+ * it, so that their indicators form one line. Used on the clients' context.
+ *
+ * @param simulation empty if no candles may be invented
+ */
+public record CandleLookup(Vertx vertx, OwnerQueries owners, HistoryQueries history, Optional<Simulation> simulation) {
+    /** The end that selects the newest candles. */
+    public static final long NOW = Long.MAX_VALUE;
+
+    /** With an end time, this many of the newest candles of the analysis are searched. */
+    private static final int SEARCHED_BARS = 5_000;
+
+    /** Candles, oldest first. */
+    public record Found(List<Bar> invented, List<Bar> real) {
+        /** The invented candles, followed by the real ones. */
+        public List<Bar> all() {
+            return Stream.concat(invented.stream(), real.stream()).toList();
+        }
+    }
+
+    /** Finds at least {@code count} candles before a time in microseconds, if there are so many. */
+    public Future<Found> before(Instrument instrument, BarSize period, int count, long end) {
+        return owners.bars(instrument.id(), period, end == NOW ? count : Math.max(count, SEARCHED_BARS))
+                .compose(newest -> history.candlesBefore(instrument, period, count, newest, end))
+                .compose(real -> simulation
+                        .map(market -> vertx.executeBlocking(
+                                () -> market.past(
+                                        instrument.symbol(),
+                                        period,
+                                        real.stream().findFirst(),
+                                        end,
+                                        count - real.size()),
+                                false))
+                        .orElseGet(() -> Future.succeededFuture(List.of()))
+                        .map(invented -> new Found(invented, real)));
+    }
+}
