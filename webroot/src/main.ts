@@ -2,6 +2,7 @@ import './kit/kit.css';
 import './shell/shell.css';
 import './workspace/workspace.css';
 import { mountAccountBar } from './account/account-bar.ts';
+import { watchAlerts } from './alerts/service.ts';
 import { PANELS } from './panels.ts';
 import { publish } from './shell/diagnostics.ts';
 import { byId } from './shell/dom.ts';
@@ -36,6 +37,7 @@ void loadServices().then(start);
 
 function start(): void {
   followAddress();
+  watchAlerts();
   mountSummary(byId('summary'));
   mountAccountBar(byId('account'));
 

@@ -34,6 +34,22 @@ export const PANELS: readonly PanelType[] = [
   { id: 'depth', title: 'Depth', group: 'Market', linked: true, load: () => import('./depth/depth-panel.ts') },
 
   // Charts and signals
+  { id: 'chart', title: 'Chart', group: 'Analysis', linked: true, load: () => import('./chart/chart-panel.ts') },
+  {
+    id: 'heatmap',
+    title: 'Heat map',
+    group: 'Analysis',
+    linked: true,
+    load: () => import('./heatmap/heatmap-panel.ts'),
+  },
+  {
+    id: 'signals',
+    title: 'Signals',
+    group: 'Analysis',
+    linked: true,
+    load: () => import('./signals/signals-panel.ts'),
+  },
+  { id: 'alerts', title: 'Alerts', group: 'Analysis', linked: true, load: () => import('./alerts/alerts-panel.ts') },
 
   // The account
   {

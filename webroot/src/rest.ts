@@ -1,21 +1,8 @@
 import { Bourse, pathOf } from '../../clients/typescript/src/bourse.ts';
-import type { BarTuple, IndicatorPart, Period, SignalPart } from './frame/wire.ts';
+import type { SignalPart } from './frame/wire.ts';
 import { decimalsOf, parseDecimal } from './format/number.ts';
 
 /* Requests of the REST API. Prices and sizes are decimal texts. Unknown values are absent. */
-
-type CandleNumber = 'open' | 'high' | 'low' | 'close' | 'volume' | 'buyVolume' | 'sellVolume' | 'vwap';
-
-interface AnalysisCandle extends Readonly<Partial<Record<CandleNumber, string>>> {
-  readonly start: number;
-  readonly trades: number;
-  readonly indicators?: Readonly<Record<string, string>>;
-}
-
-interface BarDecimals {
-  readonly price: number;
-  readonly size: number;
-}
 
 export interface SessionState {
   readonly start?: number;
@@ -92,21 +79,6 @@ export async function fetchSignals(limit: number, symbol?: string): Promise<read
   return answer.signals.map((signal) => asSignalPart({ ...signal, time: millis(signal.time) })).reverse();
 }
 
-/** Returns up to `limit` bars in the form of frames. */
-export async function fetchBars(
-  symbol: string,
-  period: Period,
-  limit: number,
-  decimals: BarDecimals,
-  indicators: readonly IndicatorPart[],
-): Promise<readonly BarTuple[]> {
-  const names = indicators.map(({ name }) => name).join();
-  const query = { period, limit, ...(names !== '' && { indicators: names }) };
-  const path = pathOf(`v1/analysis/candles/${encodeURIComponent(symbol)}`, query);
-  const { candles } = await server.call<{ candles: readonly AnalysisCandle[] }>('GET', path);
-  return candles.filter(({ open }) => open !== undefined).map((candle) => asBarTuple(candle, decimals, indicators));
-}
-
 export interface NewsItem {
   readonly vendor: string;
   readonly id: string;
@@ -129,19 +101,6 @@ export function asSignalPart(signal: RestSignal): SignalPart {
   const priceDecimals = text === undefined ? 0 : decimalsOf(text);
   const price = text === undefined ? undefined : parseDecimal(text, priceDecimals);
   return price === undefined ? rest : { ...rest, price, priceDecimals };
-}
-
-function asBarTuple(candle: AnalysisCandle, decimals: BarDecimals, indicators: readonly IndicatorPart[]): BarTuple {
-  const price = (text = '0'): number => Math.round(Number(`${text}e${decimals.price}`));
-  const size = (text = '0'): number => Math.round(Number(`${text}e${decimals.size}`));
-  const plain = (text: string | undefined): number | null => (text === undefined ? null : Number(text));
-  // A running total of volume starts at another bar than in the frames, so it would not meet their line.
-  const values = indicators.flatMap(({ unit, columns }) =>
-    columns.map((column) => (unit === 'volume' ? null : plain(candle.indicators?.[column]))),
-  );
-  const prices = [price(candle.open), price(candle.high), price(candle.low), price(candle.close)] as const;
-  const sides = [size(candle.buyVolume), size(candle.sellVolume)] as const;
-  return [candle.start / 1_000, ...prices, size(candle.volume), candle.trades, ...sides, plain(candle.vwap), ...values];
 }
 
 /** Converts microseconds of the API to milliseconds. */

@@ -2,214 +2,230 @@ import {
   CandlestickSeries,
   createChart,
   createSeriesMarkers,
-  CrosshairMode,
   HistogramSeries,
-  LineStyle,
-  type CandlestickData,
-  type HistogramData,
-  type IChartApi,
-  type ISeriesApi,
-  type ISeriesMarkersPluginApi,
+  PriceScaleMode,
+  type ISeriesPrimitive,
+  type Logical,
   type SeriesMarker,
   type UTCTimestamp,
 } from 'lightweight-charts';
-import { formatScaled, scale } from '../format/number.ts';
+import { formatPlain, scale } from '../format/number.ts';
 import { dateOf } from '../format/time.ts';
-import type { BarChange, BarSeries } from '../frame/bars.ts';
-import type { BarTuple, IndicatorPart, Period } from '../frame/wire.ts';
-import { readColours, type ChartColours } from './colours.ts';
-import { IndicatorSeries } from './indicator-series.ts';
+import type { BarChange } from '../frame/bars.ts';
+import type { BarTuple, Period } from '../frame/wire.ts';
+import { closeOn } from '../kit/schedule.ts';
+import { palette, translucent } from '../kit/theme.ts';
+import { Value } from '../kit/value.ts';
+import { decimalText } from '../market/scaled.ts';
+import { make } from '../shell/dom.ts';
+import { candleOptions, chartOptions } from './appearance.ts';
+import { barAt, placeOf, snap, timeAt } from './axes.ts';
+import type { ChartData } from './chart-data.ts';
+import type { Anchor } from './figure.ts';
+import { LineSet } from './line-set.ts';
 import type { Mark } from './markers.ts';
 import { hasSeconds, isIntraday } from './period.ts';
 
 /** With more changed bars, it is faster to draw all of them again. */
 const MOST_UPDATES = 20;
-const BAR_WIDTH = 7;
-/** Maximum width of a bar in pixels, for instruments with few bars. */
-const WIDEST_BAR = 16;
-/** Free bars at the right for the text of a signal. */
+/** Older bars are loaded when fewer than these are left of the screen. */
+const RESERVE = 100;
 const FREE_BARS = 8;
+const SHAPES = { up: 'arrowUp', down: 'arrowDown', flat: 'circle' } as const;
 
-/**
- * Candles and volume on a canvas. Rising candles are hollow and falling ones filled, so that colour is not needed.
- *
- * Scaled integers become floating point numbers here only, because they are positions on the screen.
- */
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** What a chart shows. */
+export interface Content {
+  readonly period: Period;
+  readonly data: ChartData;
+  readonly compared: readonly { readonly symbol: string; readonly data: ChartData }[];
+}
+
+/** Candles and volume on a canvas. Prices become floating point numbers here, because they are positions. */
 export class CandleChart {
-  private readonly chart: IChartApi;
-  private readonly candles: ISeriesApi<'Candlestick'>;
-  private readonly volumes: ISeriesApi<'Histogram'>;
-  private readonly marks: ISeriesMarkersPluginApi<unknown>;
-  private readonly indicators: IndicatorSeries;
-  private colours: ChartColours;
-  private price = 1;
-  private size = 1;
-  private hasDates = false;
+  readonly element = make('div', 'chart-canvas');
+  /** Index of the bar under the crosshair. */
+  readonly pointed = new Value<number | undefined>(undefined);
+  /** The newest bar is off the screen. */
+  readonly isScrolled = new Value(false);
+  /** The step of prices at the exchange, if the instrument is listed. */
+  tick: string | undefined;
 
-  /**
-   * `pointed` gets the time of the bar under the crosshair, as in `timeOf`. `wantsOlder` is called when the first bar
-   * is visible.
-   */
-  constructor(
-    private readonly host: HTMLElement,
-    pointed: (time: number | undefined) => void,
-    wantsOlder: () => void,
-  ) {
-    this.colours = readColours(host);
-    this.chart = createChart(host, { autoSize: true, ...layoutOf(this.colours) });
-    this.candles = this.chart.addSeries(CandlestickSeries, candleOptionsOf(this.colours));
-    this.candles.priceScale().applyOptions({ scaleMargins: { top: 0.08, bottom: 0.24 } });
-    this.volumes = this.chart.addSeries(HistogramSeries, {
-      priceScaleId: '',
-      lastValueVisible: false,
-      priceLineVisible: false,
-      priceFormat: { type: 'volume' },
-    });
-    this.volumes.priceScale().applyOptions({ scaleMargins: { top: 0.82, bottom: 0 } });
-    this.indicators = new IndicatorSeries(this.chart, (start) => this.timeOf(start));
-    this.marks = createSeriesMarkers(this.candles, []) as ISeriesMarkersPluginApi<unknown>;
-    this.chart.subscribeCrosshairMove((event) => pointed(event.time === undefined ? undefined : Number(event.time)));
-    this.chart.timeScale().subscribeVisibleLogicalRangeChange((range) => {
-      if (range !== null && range.from < 0) {
-        wantsOlder();
+  private readonly chart = createChart(this.element, { autoSize: true, ...chartOptions(palette.value) });
+  private readonly axis = this.chart.timeScale();
+  private readonly volumes = this.chart.addSeries(HistogramSeries, {
+    priceScaleId: '',
+    lastValueVisible: false,
+    priceLineVisible: false,
+  });
+  private readonly candles = this.chart.addSeries(CandlestickSeries);
+  private readonly marks = createSeriesMarkers(this.candles, [], { autoScale: false });
+  private readonly lines = new LineSet(this.chart, (start) => this.timeOf(start));
+  private content: Content | undefined;
+  private hasDates = false;
+  private drawnBars = 0;
+
+  constructor(until: AbortSignal) {
+    this.axis.applyOptions({ rightOffset: FREE_BARS, barSpacing: 8, minBarSpacing: 1 });
+    this.candles.priceScale().applyOptions({ scaleMargins: { top: 0.14, bottom: 0.22 } });
+    this.volumes.priceScale().applyOptions({ scaleMargins: { top: 0.85, bottom: 0 } });
+    this.chart.subscribeCrosshairMove(({ logical }) => this.pointed.set(logical));
+    this.axis.subscribeVisibleLogicalRangeChange((range) => {
+      this.isScrolled.set(this.axis.scrollPosition() < -1);
+      if (range !== null && range.from < RESERVE) {
+        void this.content?.data.loadOlder();
       }
     });
+    palette.watch((colours) => {
+      this.chart.applyOptions(chartOptions(colours));
+      this.candles.applyOptions(candleOptions(colours));
+      if (this.content !== undefined) {
+        this.drawAll(this.content);
+      }
+    }, until);
+    closeOn(until, () => this.chart.remove());
   }
 
-  /** Clears the chart for another instrument or period. */
-  show(period: Period, priceDecimals: number, sizeDecimals: number, indicators: readonly IndicatorPart[]): void {
-    this.price = scale(priceDecimals);
-    this.size = scale(sizeDecimals);
-    const decimals = priceDecimals;
-    this.candles.applyOptions({
-      priceFormat: {
-        type: 'custom',
-        minMove: 1 / this.price,
-        formatter: (price: number) => formatScaled(Math.round(price * this.price), decimals),
-      },
-    });
-    this.hasDates = !isIntraday(period);
-    this.chart.applyOptions({ timeScale: { timeVisible: !this.hasDates, secondsVisible: hasSeconds(period) } });
-    this.indicators.show(indicators, priceDecimals, this.colours);
-    this.clear();
+  /** The pane of the candles in pixels. */
+  get size(): { readonly width: number; readonly height: number } {
+    return this.chart.paneSize();
   }
 
-  clear(): void {
-    this.candles.setData([]);
-    this.volumes.setData([]);
-    this.marks.setMarkers([]);
+  attach(overlay: ISeriesPrimitive): void {
+    this.candles.attachPrimitive(overlay);
   }
 
-  draw(change: BarChange, series: BarSeries): void {
-    if (change.kind === 'all' || change.indexes.length > MOST_UPDATES) {
-      this.candles.setData(series.all().map((bar) => this.candleOf(bar)));
-      this.volumes.setData(series.all().map((bar) => this.volumeOf(bar)));
-      this.indicators.draw(series.all());
+  draw(content: Content, change: BarChange): void {
+    if (content !== this.content || change.kind === 'all' || change.indexes.length > MOST_UPDATES) {
+      this.drawAll(content);
       return;
     }
-    const newest = series.length - 1;
     for (const index of change.indexes) {
-      const bar = series.at(index) as BarTuple;
-      // A late tick changes an older bar. The chart needs a flag for that.
-      const isOlder = index < newest && this.isDrawn(bar, series);
-      this.candles.update(this.candleOf(bar), isOlder);
-      this.volumes.update(this.volumeOf(bar), isOlder);
-      this.indicators.update(bar, isOlder);
+      const bar = content.data.bars[index] as BarTuple;
+      // A late tick changes an older bar. The library needs a flag for that.
+      const isOlder = index < this.drawnBars - 1;
+      this.candles.update(this.candleOf(bar, content.data), isOlder);
+      this.volumes.update(this.volumeOf(bar, content.data), isOlder);
+      this.lines.update(bar, isOlder);
     }
-  }
-
-  /** Scrolls to the newest bars, with a readable width. */
-  reveal(length: number): void {
-    const width = Math.max(1, this.host.clientWidth - 60);
-    const wanted = Math.max(length + FREE_BARS, width / WIDEST_BAR);
-    const shown = Math.max(20, Math.floor(Math.min(wanted, width / BAR_WIDTH)));
-    this.chart.timeScale().setVisibleLogicalRange({ from: length + FREE_BARS - shown, to: length + FREE_BARS });
+    this.drawnBars = content.data.bars.length;
   }
 
   mark(marks: readonly Mark[]): void {
-    this.marks.setMarkers(marks.map((mark) => this.markerOf(mark)) as SeriesMarker<unknown>[]);
+    this.marks.setMarkers(marks.toSorted((left, right) => left.start - right.start).map((mark) => this.markerOf(mark)));
   }
 
-  /** Reads the colours of the theme again. The candles change when they are drawn again. */
-  recolour(series: BarSeries): void {
-    this.colours = readColours(this.host);
-    this.indicators.recolour(this.colours);
-    this.chart.applyOptions(layoutOf(this.colours));
-    this.candles.applyOptions(candleOptionsOf(this.colours));
-    this.volumes.setData(series.all().map((bar) => this.volumeOf(bar)));
+  /** Shows the newest bars, and fits the price axis to them. */
+  reveal(): void {
+    this.axis.scrollToPosition(FREE_BARS, false);
+    this.candles.priceScale().setAutoScale(true);
   }
 
-  /** Position of a bar on the time axis: its start, or its date for bars of a day and longer. */
-  timeOf(start: number): UTCTimestamp {
-    return ((this.hasDates ? dateOf(start) : start) / 1000) as UTCTimestamp;
+  /** Scrolls by a share of the width. */
+  scroll(share: number): void {
+    this.axis.scrollToPosition(this.axis.scrollPosition() + (share * this.size.width) / this.barWidth, false);
   }
 
-  private isDrawn(bar: BarTuple, series: BarSeries): boolean {
-    const drawn = this.candles.data().at(-1);
-    return drawn !== undefined && this.timeOf(bar[0]) < Number(drawn.time) && series.length > 1;
+  zoom(factor: number): void {
+    this.axis.applyOptions({ barSpacing: this.barWidth * factor });
   }
 
-  private candleOf(bar: BarTuple): CandlestickData<UTCTimestamp> {
+  /** The right edge of the invented bars. */
+  simulatedEdge(): number {
+    const index = barAt(this.bars, this.content?.data.simulatedUntil ?? -Infinity);
+    return index < 0 ? 0 : this.x(index + 0.5);
+  }
+
+  pointOf({ price, time }: Anchor): Point {
     return {
-      time: this.timeOf(bar[0]),
-      open: bar[1] / this.price,
-      high: bar[2] / this.price,
-      low: bar[3] / this.price,
-      close: bar[4] / this.price,
+      x: time === undefined ? 0 : this.x(placeOf(this.bars, time)),
+      y: this.candles.priceToCoordinate(Number(price)) ?? -1,
     };
   }
 
-  private volumeOf(bar: BarTuple): HistogramData<UTCTimestamp> {
-    const color = bar[4] >= bar[1] ? this.colours.upVolume : this.colours.downVolume;
-    return { time: this.timeOf(bar[0]), value: bar[5] / this.size, color };
+  /** The nearest tick and, if it is wanted, the nearest bar. */
+  anchorAt({ x, y }: Point, hasTime: boolean): Anchor {
+    const price = snap(this.candles.coordinateToPrice(y) ?? 0, this.step);
+    return hasTime ? { price, time: timeAt(this.bars, Math.round((x - this.x(0)) / this.barWidth)) } : { price };
   }
 
-  private markerOf(mark: Mark): SeriesMarker<UTCTimestamp> {
-    const isUp = mark.direction === 'up';
-    const isDown = mark.direction === 'down';
+  shift({ price, time }: Anchor, bars: number, ticks: number): Anchor {
     return {
-      time: this.timeOf(mark.start),
-      position: isDown ? 'aboveBar' : isUp ? 'belowBar' : 'inBar',
-      shape: isUp ? 'arrowUp' : isDown ? 'arrowDown' : 'circle',
-      color: isUp ? this.colours.up : isDown ? this.colours.down : this.colours.flat,
-      size: mark.direction === 'flat' ? 0.4 : 1,
-      text: mark.direction === 'flat' ? '' : mark.text,
+      price: snap(Number(price) + ticks * Number(this.step), this.step),
+      ...(time !== undefined && { time: timeAt(this.bars, placeOf(this.bars, time) + bars) }),
     };
   }
-}
 
-function layoutOf(colours: ChartColours) {
-  const label = { labelBackgroundColor: colours.label };
-  return {
-    layout: {
-      background: { color: colours.background },
-      textColor: colours.text,
-      fontFamily: getComputedStyle(document.body).fontFamily,
-      fontSize: 11,
-      panes: { separatorColor: colours.line },
-      // The notice is in the help dialog. The logo would need an inline style sheet.
-      attributionLogo: false,
-    },
-    grid: { vertLines: { color: colours.grid }, horzLines: { color: colours.grid } },
-    rightPriceScale: { borderColor: colours.line },
-    timeScale: { borderColor: colours.line, rightOffset: FREE_BARS, minBarSpacing: 1 },
-    crosshair: {
-      mode: CrosshairMode.Normal,
-      vertLine: { color: colours.text, style: LineStyle.Dashed, width: 1 as const, ...label },
-      horzLine: { color: colours.text, style: LineStyle.Dashed, width: 1 as const, ...label },
-    },
-  };
-}
+  private get bars(): readonly BarTuple[] {
+    return this.content?.data.bars ?? [];
+  }
 
-function candleOptionsOf(colours: ChartColours) {
-  return {
-    upColor: 'rgba(0, 0, 0, 0)',
-    borderUpColor: colours.up,
-    wickUpColor: colours.up,
-    downColor: colours.down,
-    borderDownColor: colours.down,
-    wickDownColor: colours.down,
-    priceLineStyle: LineStyle.Dotted,
-    priceLineColor: colours.price,
-  };
+  private get step(): string {
+    return this.tick ?? decimalText(1, this.content?.data.scale.price ?? 0);
+  }
+
+  private get barWidth(): number {
+    return this.axis.options().barSpacing;
+  }
+
+  private x(place: number): number {
+    return (this.axis.logicalToCoordinate(0 as Logical) ?? 0) + place * this.barWidth;
+  }
+
+  private drawAll(content: Content): void {
+    const { data, period, compared } = content;
+    const decimals = data.scale.price;
+    this.content = content;
+    this.hasDates = !isIntraday(period);
+    this.drawnBars = data.bars.length;
+    this.axis.applyOptions({ timeVisible: !this.hasDates, secondsVisible: hasSeconds(period) });
+    this.candles.applyOptions({
+      priceFormat: {
+        type: 'custom',
+        minMove: 1 / scale(decimals),
+        formatter: (price: number) => formatPlain(price, decimals),
+      },
+    });
+    this.lines.prepare(content);
+    this.candles.setData(data.bars.map((bar) => this.candleOf(bar, data)));
+    this.volumes.setData(data.bars.map((bar) => this.volumeOf(bar, data)));
+    this.lines.draw(data.bars, palette.value);
+    this.candles
+      .priceScale()
+      .applyOptions({ mode: compared.length > 0 ? PriceScaleMode.Percentage : PriceScaleMode.Normal });
+  }
+
+  /** The start of a bar, or its date for bars of a day and longer. */
+  private timeOf(start: number): UTCTimestamp {
+    return ((this.hasDates ? dateOf(start) : start) / 1_000) as UTCTimestamp;
+  }
+
+  private candleOf([start, open, high, low, close]: BarTuple, data: ChartData) {
+    const unit = scale(data.scale.price);
+    return { time: this.timeOf(start), open: open / unit, high: high / unit, low: low / unit, close: close / unit };
+  }
+
+  private volumeOf([start, open, , , close, volume]: BarTuple, data: ChartData) {
+    const color = translucent(palette.value[close >= open ? 'up' : 'down'], 0.3);
+    return { time: this.timeOf(start), value: volume / scale(data.scale.size), color };
+  }
+
+  /** A signal is a small arrow beside its bar. A fill is a larger one that points at its price. */
+  private markerOf({ start, direction, text, price }: Mark): SeriesMarker<UTCTimestamp> {
+    const colours = palette.value;
+    const isUp = direction === 'up';
+    const marker = { time: this.timeOf(start), shape: SHAPES[direction], text };
+    return price === undefined
+      ? {
+          ...marker,
+          position: isUp ? 'belowBar' : 'aboveBar',
+          color: colours[direction === 'flat' ? 'signal' : direction],
+          size: 0.5,
+        }
+      : { ...marker, position: isUp ? 'atPriceBottom' : 'atPriceTop', color: colours.text, price };
+  }
 }

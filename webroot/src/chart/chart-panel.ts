@@ -1,295 +1,242 @@
-import { formatPercent, formatBrief, formatSigned, wayOf } from '../format/number.ts';
-import { BarSeries } from '../frame/bars.ts';
-import type { BarTuple, ChartPart, IndicatorPart, Period, SignalPart, ChartQuery } from '../frame/wire.ts';
-import { fetchBars } from '../rest.ts';
-import { byId, setText } from '../shell/dom.ts';
-import { Segments } from '../shell/segments.ts';
-import type { CandleChart } from './candles.ts';
-import { IndicatorBar } from './indicator-bar.ts';
-import { Legend } from './legend.ts';
-import { marksOf } from './markers.ts';
-import { parsePeriod } from './period.ts';
+import './chart.css';
+import { html, nothing, render } from 'lit';
+import { trading } from '../account/trading.ts';
+import { editAlert } from '../alerts/alert-dialog.ts';
+import type { BarChange } from '../frame/bars.ts';
+import type { SignalPart } from '../frame/wire.ts';
+import { iconButton } from '../kit/controls.ts';
+import { closeOn, onNextFrame } from '../kit/schedule.ts';
+import { palette } from '../kit/theme.ts';
+import { during, type Value } from '../kit/value.ts';
+import { markets } from '../market/markets.ts';
+import { statusOf } from '../market/market-panel.ts';
+import { decimalText } from '../market/scaled.ts';
+import { formatAddress, parseAddress } from '../shell/address.ts';
+import { showFeedStatus } from '../shell/services.ts';
+import { watchSignals } from '../signals/watch.ts';
+import type { Panel } from '../workspace/panel.ts';
+import { CandleChart, type Content } from './candles.ts';
+import { PERIODS, toggled, type Choices, type Choose } from './choices.ts';
+import { watchContent } from './content.ts';
+import { Handles } from './handles.ts';
+import { legend } from './legend.ts';
+import { marksOf, marksOfFills } from './markers.ts';
+import { addDrawing, removeDrawings, watchFigures } from './own-figures.ts';
+import { comparisonTool, menuButton, periodTools, studyTool } from './toolbar.ts';
 
-const MOST_BARS = 5_000;
+const ZOOM = 1.25;
 
-export interface ChartListener {
-  /** The user selected another instrument or period. */
-  chartWanted(): void;
-  /** Signals of the selected instrument, for the marks on the chart. */
-  signals(): readonly SignalPart[];
+let addressed: Panel | undefined;
+
+export function mount(panel: Panel): void {
+  const chart = new ChartPanel(panel);
+  panel.whileVisible((until) => showFeedStatus(panel, until));
+  panel.whileShowing((symbol, until) => chart.follow(symbol, until));
 }
 
-/** The candles of the selected instrument, with header, legend, periods and indicators. */
-export class ChartPanel {
-  private readonly series = new BarSeries();
-  symbol: string | undefined;
+/** The candles of an instrument, with studies, signals, and the user's orders, fills, alerts and lines. */
+class ChartPanel {
+  private readonly choices: Value<Choices>;
+  private readonly showsSignals: Value<boolean>;
+  private readonly hiddenEngines: Value<readonly string[]>;
+  private readonly chart: CandleChart;
+  private readonly handles: Handles;
+  private symbol = '';
 
-  private candles: CandleChart | undefined;
-  private decimals = { price: 0, size: 0 };
-  private indicators: readonly IndicatorPart[] = [];
-  private error: string | undefined;
-  private sessionOpen: number | undefined;
-  private pointedAt: number | undefined;
-  /** Instrument and period of the bars in `series`. Until new bars arrive, these are the previous ones. */
-  private held = '';
-  /** After a reconnection, the next bars replace all others, because some may be missing. */
-  private isFresh = false;
-  private mayHaveHole = false;
-  private isBroken = false;
-  /** The server rejected the instrument. The view leaves it out, so that the rest of the view works. */
-  private isRefused = false;
-  private isOlderAsked = false;
-  private isFirstDraw = true;
-  private readonly host = byId('candles');
-  private readonly legend = new Legend();
-  private readonly periods = new Segments<Period>('periods', '1m', () => this.periodChanged());
-  private readonly otherPeriod = byId<HTMLInputElement>('other-period');
-  private readonly indicatorBar = new IndicatorBar(() => this.restart());
+  private content: Content | undefined;
+  /** Instrument and period on the canvas. Others start at their newest bars. */
+  private drawn = '';
+  private markedBars = 0;
+  private signals: readonly SignalPart[] = [];
 
-  constructor(private readonly listener: ChartListener) {
-    this.otherPeriod.addEventListener('change', () => this.periodTyped());
-    // The chart library is the largest part of the page, so it loads separately.
-    import('./candles.ts')
-      .then(({ CandleChart }) => {
-        this.candles = new CandleChart(
-          this.host,
-          (time) => this.pointed(time),
-          () => void this.fetchOlder(),
-        );
-        this.drawAll();
-      })
-      .catch((error: unknown) => {
-        console.error('chart:', error);
-        this.isBroken = true;
-        this.showWaiting();
-      });
+  private readonly refresh = onNextFrame(() => this.render());
+  private readonly choose: Choose = (change) => {
+    this.choices.set({ ...this.choices.value, ...change });
+    if (change.period !== undefined && addressed === this.panel) {
+      history.replaceState(null, '', formatAddress(parseAddress(location.hash).symbol ?? '', change.period));
+    }
+  };
+
+  constructor(private readonly panel: Panel) {
+    this.choices = panel.setting<Choices>('choices', { period: '1m', studies: [], compared: [] });
+    this.showsSignals = panel.setting('signals', false);
+    this.hiddenEngines = panel.setting<readonly string[]>('hiddenEngines', []);
+    this.chart = new CandleChart(panel.closed);
+    this.handles = new Handles(this.chart);
+    this.chart.pointed.watch(this.refresh);
+    this.chart.isScrolled.watch(this.refresh);
+    this.addKeys();
+    this.followAddress();
+    this.render();
   }
 
-  wanted(): ChartQuery | null {
-    const { symbol, period } = this;
-    const indicators = this.indicatorBar.selected;
-    return symbol === undefined || this.isRefused ? null : { symbol, period, ...(indicators !== '' && { indicators }) };
+  follow(symbol: string, until: AbortSignal): void {
+    this.symbol = symbol;
+    during(this.choices, (choices, chosen) => this.load(choices, chosen), until);
+    during(this.showsSignals, (isOn, switched) => this.followSignals(isOn, switched), until);
+    watchFigures(
+      symbol,
+      () => this.last() ?? '0',
+      (figures) => this.handles.show(figures),
+      until,
+    );
+    [trading.account, this.hiddenEngines, palette].forEach((source) => source.watch(() => this.mark(), until));
+    const stop = markets.watch(symbol, (market) => {
+      this.chart.tick =
+        market.isListed && market.state !== 'loading' ? decimalText(market.tick, market.scale.price) : undefined;
+
+      this.showStatus();
+    });
+    closeOn(until, stop);
   }
 
-  choose(symbol: string): void {
-    if (symbol !== this.symbol) {
-      this.symbol = symbol;
-      this.sessionOpen = undefined;
-      setText(byId('chart-symbol'), symbol);
-      this.restart();
+  private load(choices: Choices, until: AbortSignal): void {
+    const content = watchContent(this.symbol, choices, (change) => this.draw(content, change), until);
+    this.content = content;
+    this.refresh();
+  }
+
+  private followSignals(isOn: boolean, until: AbortSignal): void {
+    const show = (signals: readonly SignalPart[]): void => {
+      this.signals = signals;
+      this.mark();
+    };
+    show([]);
+    if (isOn) {
+      watchSignals(this.symbol, until, (log) => show(log.all()));
     }
   }
 
-  get period(): Period {
-    return this.periods.current;
-  }
-
-  setPeriod(period: Period): void {
-    this.periods.set(period);
-  }
-
-  stepPeriod(by: 1 | -1): void {
-    this.periods.step(by);
-  }
-
-  private periodTyped(): void {
-    const period = parsePeriod(this.otherPeriod.value.trim() || this.period);
-    this.otherPeriod.setCustomValidity(period === undefined ? 'Enter a period such as 15m, 4h or 500t.' : '');
-    this.otherPeriod.reportValidity();
-    this.setPeriod(period ?? this.period);
-  }
-
-  private periodChanged(): void {
-    this.otherPeriod.value = byId('periods').querySelector('[aria-checked=true]') === null ? this.period : '';
-    this.restart();
-  }
-
-  /** Called after a reconnection. */
-  reconnected(): void {
-    this.isFresh = true;
-    this.isRefused = false;
-  }
-
-  /** The server rejected the view with this chart. */
-  refused(): void {
-    this.isRefused = true;
-  }
-
-  /** The chart is visible again. The server sent no bars meanwhile, so the next ones can leave a gap. */
-  resumed(): void {
-    this.mayHaveHole = true;
-  }
-
-  apply(part: ChartPart): void {
-    if (keyOf(part.symbol, part.period, part.indicators.map(({ name }) => name).join()) !== this.key) {
-      return; // Sent before the server received the new view.
+  private draw(content: Content, change: BarChange): void {
+    const { data, period } = content;
+    const title = `${this.symbol}, candles of ${period}`;
+    this.chart.draw(content, change);
+    if (this.drawn !== title && data.bars.length > 0) {
+      this.drawn = title;
+      this.chart.reveal();
     }
-    this.error = part.error;
-    this.isFresh ||= part.replace === true;
-    // The first bars of an instrument can arrive after an empty answer.
-    if (this.isFresh || this.held !== this.key || this.series.length === 0 || this.hasHoleBefore(part)) {
-      const { priceDecimals: price = 0, sizeDecimals: size = 0 } = part;
-      this.isFirstDraw ||= this.held !== this.key || price !== this.decimals.price || size !== this.decimals.size;
-      this.isFresh = false;
-      this.held = this.key;
-      this.series.clear();
-      this.decimals = { price, size };
-      this.indicators = part.indicators;
-      this.series.merge(part.bars);
-      this.drawAll();
-    } else {
-      const change = this.series.merge(part.bars);
-      this.candles?.draw(change, this.series);
+    if (change.kind === 'all' || data.bars.length !== this.markedBars) {
+      this.chart.element.ariaLabel = `${title}, ${data.bars.length} bars`;
+      this.mark();
     }
-    this.showQuote();
-    this.showLegend();
+    this.refresh();
   }
 
-  private hasHoleBefore(part: ChartPart): boolean {
-    const isResumed = this.mayHaveHole && part.bars.length > 1;
-    this.mayHaveHole &&= !isResumed;
-    const newest = this.series.at(-1);
-    const first = part.bars[0];
-    return isResumed && newest !== undefined && first !== undefined && first[0] > newest[0];
+  private mark(): void {
+    const bars = this.content?.data.bars ?? [];
+    const signals = this.signals.filter(({ engine }) => !this.hiddenEngines.value.includes(engine));
+    const marks = [...marksOf(signals, bars), ...marksOfFills(trading.account.fillsOf(this.symbol), bars)];
+    this.markedBars = bars.length;
+    this.chart.mark(marks);
+    this.chart.element.ariaDescription = `Marks of signals and fills: ${marks.length}`;
+    this.refresh();
   }
 
-  /** Open of the session, the base of the change. */
-  setSessionOpen(symbol: string, open: number): void {
-    if (symbol === this.symbol && open !== this.sessionOpen) {
-      this.sessionOpen = open;
-      this.showQuote();
-    }
+  private last(): string | undefined {
+    const { bars = [], scale } = this.content?.data ?? {};
+    const newest = bars.at(-1);
+    return newest && scale && decimalText(newest[4], scale.price);
   }
 
-  markSignals(): void {
-    if (this.bars.length > 0) {
-      this.candles?.mark(marksOf(this.listener.signals(), this.bars));
-    }
-  }
-
-  recolour(): void {
-    this.candles?.recolour(this.series);
-    this.markSignals();
-  }
-
-  private restart(): void {
-    this.error = undefined;
-    this.isRefused = false;
-    this.isOlderAsked = false;
-    this.pointedAt = undefined;
-    this.showWaiting();
-    this.showQuote();
-    this.showLegend();
-    this.listener.chartWanted();
-  }
-
-  private get key(): string {
-    return keyOf(this.symbol, this.period, this.indicatorBar.selected);
-  }
-
-  /** Bars of the selected instrument and period, or none while those of the previous ones are stored. */
-  private get bars(): readonly BarTuple[] {
-    return this.held === this.key ? this.series.all() : [];
-  }
-
-  private showWaiting(): void {
-    const isWaiting = this.bars.length === 0 || this.isBroken;
-    this.host.classList.toggle('waiting', isWaiting);
-    byId('chart-empty').hidden = !isWaiting;
-    setText(byId('chart-empty'), this.emptyText());
-  }
-
-  private emptyText(): string {
-    if (this.isBroken) {
-      return 'The chart could not be loaded. Reload the page.';
-    }
-    if (this.error !== undefined) {
-      return this.error;
-    }
-    return this.symbol === undefined ? 'Select an instrument to see its candles.' : `No candles of ${this.symbol} yet.`;
-  }
-
-  private drawAll(): void {
-    this.showWaiting();
-    if (this.candles === undefined || this.bars.length === 0) {
-      return;
-    }
-    if (this.isFirstDraw) {
-      this.candles.show(this.period, this.decimals.price, this.decimals.size, this.indicators);
-    }
-    this.candles.draw({ kind: 'all' }, this.series);
-    if (this.isFirstDraw) {
-      this.isFirstDraw = false;
-      this.candles.reveal(this.series.length);
-    }
-    this.markSignals();
-    this.host.setAttribute('aria-label', `${this.symbol}: candles of ${this.period}, ${this.series.length} bars`);
-  }
-
-  /** Last price as text, or an empty text if it is unknown. */
-  get lastText(): string {
-    const last = this.bars.at(-1)?.[4];
-    return last === undefined ? '' : formatBrief(last, this.decimals.price);
-  }
-
-  /** Number of bars on the chart. */
-  get length(): number {
-    return this.bars.length;
-  }
-
-  private async fetchOlder(): Promise<void> {
-    if (this.isOlderAsked || this.symbol === undefined || this.bars.length === 0) {
-      return;
-    }
-    this.isOlderAsked = true;
-    const { symbol, period, key, decimals, indicators } = this;
-    try {
-      const bars = await fetchBars(symbol, period, MOST_BARS, decimals, indicators);
-      const oldest = this.series.at(0)?.[0] ?? Infinity;
-      if (key === this.key && key === this.held && decimals === this.decimals) {
-        // Bars from frames are newer than those from REST.
-        this.series.merge(bars.filter((bar) => bar[0] < oldest));
-        this.drawAll();
+  /** The period in the address belongs to one chart. If that is closed, the next new one takes it over. */
+  private followAddress(): void {
+    const { panel } = this;
+    const read = (): void => {
+      const { period = this.choices.value.period } = parseAddress(location.hash);
+      if (addressed === panel && period !== this.choices.value.period) {
+        this.choose({ period });
       }
-    } catch (error) {
-      console.error('older bars:', error);
+    };
+
+    addEventListener('hashchange', read, { signal: panel.closed });
+    if (addressed === undefined) {
+      addressed = panel;
+      read();
+    } else if (addressed.closed.aborted) {
+      addressed = panel;
+      this.choose({ period: this.choices.value.period });
     }
   }
 
-  private pointed(time: number | undefined): void {
-    this.pointedAt = time;
-    this.showLegend();
+  private addKeys(): void {
+    const { chart, panel } = this;
+    const step = (by: number): void => {
+      const { period } = this.choices.value;
+      this.choose({ period: PERIODS[PERIODS.indexOf(period) + by] ?? period });
+    };
+    panel.hotkey({ key: '[', label: 'Shorter bars', global: true, run: () => step(-1) });
+    panel.hotkey({ key: ']', label: 'Longer bars', global: true, run: () => step(1) });
+    panel.hotkey({ key: '+', label: 'Zoom in', run: () => chart.zoom(ZOOM) });
+    panel.hotkey({ key: '-', label: 'Zoom out', run: () => chart.zoom(1 / ZOOM) });
+    panel.hotkey({ key: 'ArrowLeft', label: 'Older bars', run: () => chart.scroll(-0.25) });
+    panel.hotkey({ key: 'ArrowRight', label: 'Newer bars', run: () => chart.scroll(0.25) });
+    panel.hotkey({ key: 'End', label: 'Newest bars', run: () => chart.reveal() });
+    Object.assign(chart.element, { tabIndex: 0, role: 'img', ariaLabel: 'Candles' });
+    chart.element.dataset['autofocus'] = '';
   }
 
-  private showQuote(): void {
-    const last = this.bars.at(-1)?.[4];
-    setText(byId('chart-last'), this.lastText);
-    const change = byId('chart-change');
-    if (last === undefined || this.sessionOpen === undefined) {
-      setText(change, '');
-      return;
+  private showStatus(): void {
+    const { error, bars = [], isLoaded } = this.content?.data ?? {};
+    // The analysis knows a listed instrument only after its first trade.
+    const isUntraded = error?.startsWith('symbol:');
+    if (error !== undefined && !isUntraded) {
+      this.panel.status('error', error);
+    } else if (bars.length > 0) {
+      const market = markets.get(this.symbol);
+      const [status, text] = market === undefined ? (['ready'] as const) : statusOf(market, undefined);
+      this.panel.status(status, text);
+    } else if (isLoaded || isUntraded) {
+      this.panel.status('empty', `No candles of ${this.symbol} yet.`);
+    } else {
+      this.panel.status('loading');
     }
-    const difference = last - this.sessionOpen;
-    const percent = this.sessionOpen === 0 ? '' : ` (${formatPercent(difference / Math.abs(this.sessionOpen))})`;
-    const arrow = difference > 0 ? '▲ ' : difference < 0 ? '▼ ' : '';
-    const text = formatSigned(difference, this.decimals.price);
-    setText(change, arrow + text + percent);
-    change.className = `chart-change ${wayOf(text)}`;
   }
 
-  private showLegend(): void {
-    const bar = this.pointedBar() ?? this.bars.at(-1);
-    this.indicatorBar.show(this.indicators, bar, this.decimals.price);
-    this.legend.show(bar, this.period, this.decimals.price, this.decimals.size);
+  private render(): void {
+    const { chart, content, choose } = this;
+    const choices = this.choices.value;
+    const bars = content?.data.bars ?? [];
+    this.showStatus();
+    const back = html`<button type="button" class="pill" @click=${() => chart.reveal()}>Back to now</button>`;
+    render(
+      html`<div class="toolbar chart-tools">
+          ${periodTools(choices, choose)} ${studyTool(choices, choose)} ${comparisonTool(choices, choose)}
+          ${this.drawingTool(bars.length === 0)}
+          ${iconButton('bell', 'Add an alert', () => editAlert({ symbol: this.symbol, price: this.last() ?? '' }))}
+          ${this.signalSwitches()}
+        </div>
+        <div class="chart-stage" ?data-waiting=${bars.length === 0}>
+          ${chart.element} ${this.handles.element} ${chart.isScrolled.value ? back : nothing}
+          <div class="chart-legend">
+            ${content && legend(content, bars[chart.pointed.value ?? -1] ?? bars.at(-1), choices, choose)}
+          </div>
+        </div>`,
+      this.panel.root,
+    );
   }
 
-  private pointedBar(): BarTuple | undefined {
-    return this.pointedAt === undefined
-      ? undefined
-      : this.bars.find((bar) => this.candles?.timeOf(bar[0]) === this.pointedAt);
+  private drawingTool(isDisabled: boolean): unknown {
+    const { symbol } = this;
+    const sketch = (points: 1 | 2): void => this.handles.startSketch(points, (anchors) => addDrawing(symbol, anchors));
+    const items = [
+      { label: 'Trend line', run: () => sketch(2) },
+      { label: 'Horizontal line', run: () => sketch(1) },
+      { label: `Remove all of ${symbol}`, run: () => removeDrawings(symbol) },
+    ];
+    return menuButton('Draw', () => ({ Lines: items }), isDisabled);
   }
-}
 
-function keyOf(symbol: string | undefined, period: Period, indicators: string): string {
-  return `${symbol}/${period}/${indicators}`;
+  private signalSwitches(): unknown {
+    const { showsSignals, hiddenEngines } = this;
+    const engines = [...new Set(this.signals.map(({ engine }) => engine))].sort();
+    return html`<button
+        type="button"
+        class="button ghost"
+        aria-pressed=${showsSignals.value}
+        @click=${() => showsSignals.set(!showsSignals.value)}
+      >
+        Signals
+      </button>
+      ${engines.map((engine) => html`<label><input type="checkbox" role="switch" .checked=${!hiddenEngines.value.includes(engine)} @change=${() => hiddenEngines.set(toggled(hiddenEngines.value, engine))} />${engine}</label>`)}`;
+  }
 }

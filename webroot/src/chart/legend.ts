@@ -1,26 +1,86 @@
+import { html, nothing } from 'lit';
 import { formatCompact, formatPlain, formatScaled } from '../format/number.ts';
 import { dateOf, formatClock, formatDate, formatMinute } from '../format/time.ts';
-import type { BarTuple, Period } from '../frame/wire.ts';
-import { byId, setText } from '../shell/dom.ts';
+import { FIRST_INDICATOR, type BarTuple, type Period } from '../frame/wire.ts';
+import { iconButton } from '../kit/controls.ts';
+import type { Content } from './candles.ts';
+import { titleOf, toggled, type Choices, type Choose } from './choices.ts';
+import { closeAt } from './line-set.ts';
+import { colourOfComparison, decimalsOfLine, linesOf } from './lines.ts';
 import { hasSeconds, isIntraday } from './period.ts';
 
-/** The values of the bar under the crosshair, or of the newest bar. */
-export class Legend {
-  private readonly element = byId('legend');
-  private readonly cells = [...this.element.querySelectorAll('b')];
+/** The values of one bar. Studies and compared instruments can be changed here. */
+export function legend(content: Content, bar: BarTuple | undefined, choices: Choices, choose: Choose): unknown {
+  const comparisons = content.compared.map(
+    ({ symbol, data }, index) =>
+      html`<p>
+        ${iconButton('close', `Remove ${symbol}`, () => choose({ compared: toggled(choices.compared, symbol) }))}
+        ${symbol}
+        <b class="chart-line-${colourOfComparison(index)}" title=${symbol}
+          >${data.error ?? formatPlain(bar && closeAt(data, bar), data.scale.price)}</b
+        >
+      </p>`,
+  );
+  return [
+    bar && prices(content, bar),
+    choices.studies.map((name) => study(name, studyValues(name, content, bar), choices, choose)),
+    comparisons,
+  ];
+}
 
-  show(bar: BarTuple | undefined, period: Period, priceDecimals: number, sizeDecimals: number): void {
-    this.element.hidden = bar === undefined;
-    if (bar === undefined) {
-      return;
+function prices({ data, period }: Content, bar: BarTuple): unknown {
+  const [start, open, high, low, close, volume, , bought = 0, sold = 0, vwap] = bar;
+  const { price, size } = data.scale;
+  const way = close >= open ? 'up' : 'down';
+  const ohlc = [open, high, low, close].map(
+    (value, index) => html`<span>${'OHLC'[index]} <b class=${way}>${formatScaled(value, price)}</b></span> `,
+  );
+  return html`<p data-testid="legend">
+    <span>${timeText(start, period)}</span> ${ohlc}
+    <span>Vol <b>${formatCompact(volume, size)}</b></span>
+    <span class="chart-wide">VWAP <b>${formatPlain(vwap, price)}</b></span>
+    <span class="chart-wide" ?hidden=${bought + sold === 0}
+      >Buy <b>${formatCompact(bought, size)}</b> Sell <b>${formatCompact(sold, size)}</b></span
+    >
+    ${start <= data.simulatedUntil ? html`<b>Simulated</b>` : nothing}
+  </p>`;
+}
+
+function studyValues(name: string, { data }: Content, bar: BarTuple | undefined): unknown {
+  return linesOf(data.indicators)
+    .filter(({ indicator }) => indicator.name === name)
+    .map(
+      (line) =>
+        html`<b class="chart-line-${line.colour}" title=${line.column}
+          >${formatPlain(bar?.[FIRST_INDICATOR + line.index], decimalsOfLine(line, data.scale.price))}</b
+        >`,
+    );
+}
+
+function study(name: string, values: unknown, { studies }: Choices, choose: Choose): unknown {
+  const [kind = '', ...parameters] = name.split(':');
+  const title = titleOf(kind);
+  const edit = (index: number, input: HTMLInputElement): void => {
+    if (input.reportValidity()) {
+      const edited = [kind, ...parameters.with(index, String(Number(input.value)))].join(':');
+      choose({ studies: [...new Set(studies.map((each) => (each === name ? edited : each)))] });
     }
-    const [start, open, high, low, close, volume, , bought = 0, sold = 0, vwap] = bar;
-    const prices = [open, high, low, close].map((price) => formatScaled(price, priceDecimals));
-    const volumes = [volume, bought, sold].map((size) => formatCompact(size, sizeDecimals));
-    const texts = [timeText(start, period), ...prices, formatPlain(vwap, priceDecimals), ...volumes];
-    byId('legend-sides').hidden = bought + sold === 0;
-    this.cells.forEach((cell, index) => setText(cell, texts[index] ?? ''));
-  }
+  };
+  const inputs = parameters.map(
+    (value, index) =>
+      html`<input
+        required
+        inputmode="decimal"
+        pattern="[0-9]{1,4}([.][0-9]{1,6})?"
+        aria-label="Parameter ${index + 1} of ${title}"
+        .value=${value}
+        @change=${(event: Event) => edit(index, event.target as HTMLInputElement)}
+      />`,
+  );
+  return html`<p>
+    ${iconButton('close', `Remove ${title}`, () => choose({ studies: toggled(studies, name) }))} ${title} ${inputs}
+    ${values}
+  </p>`;
 }
 
 function timeText(start: number, period: Period): string {

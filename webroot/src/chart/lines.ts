@@ -1,7 +1,11 @@
 import type { IndicatorPart } from '../frame/wire.ts';
 
 /** The style sheet has the colours `--line-0` and so on. */
-export const LINE_COLOURS = 5;
+const LINE_COLOURS = 5;
+
+export function colourOfComparison(index: number): number {
+  return 1 + index;
+}
 
 /** One line of an indicator on the chart. */
 export interface Line {

@@ -1,11 +1,16 @@
+import type { Execution } from '../../../clients/typescript/src/bourse.ts';
+import { formatDecimal } from '../format/number.ts';
 import { directionOf, humanise, type Direction } from '../format/word.ts';
 import type { BarTuple, SignalPart } from '../frame/wire.ts';
+import { barAt } from './axes.ts';
 
-/** A mark on the chart for all signals of one direction in one bar. */
+/** A mark on the chart for all signals of one direction in one bar, or for a fill. */
 export interface Mark {
   readonly start: number;
   readonly direction: Direction;
   readonly text: string;
+  /** The position of a fill on the price axis. */
+  readonly price?: number;
 }
 
 /** With more marks, the texts are left out because they would cover the candles. */
@@ -14,13 +19,10 @@ export const MOST_TEXTS = 12;
 /** Assigns signals to the bars that contain them. Signals before the first bar have no mark. Bars must be in order. */
 export function marksOf(signals: readonly SignalPart[], bars: readonly BarTuple[]): readonly Mark[] {
   const marks = new Map<string, { start: number; direction: Direction; names: string[] }>();
-  let index = 0;
+
   for (const signal of [...signals].sort((left, right) => left.time - right.time)) {
-    while (index + 1 < bars.length && (bars[index + 1] as BarTuple)[0] <= signal.time) {
-      index++;
-    }
-    const bar = bars[index];
-    if (bar === undefined || bar[0] > signal.time) {
+    const bar = bars[barAt(bars, signal.time)];
+    if (bar === undefined) {
       continue;
     }
     const direction = directionOf(signal.class);
@@ -35,6 +37,14 @@ export function marksOf(signals: readonly SignalPart[], bars: readonly BarTuple[
     direction,
     text: isRoomy ? textOf(names, direction) : '',
   }));
+}
+
+export function marksOfFills(fills: readonly Execution[], bars: readonly BarTuple[]): readonly Mark[] {
+  return fills.flatMap(({ time, side, price, quantity }) => {
+    const start = bars[barAt(bars, time / 1_000)]?.[0];
+    const text = fills.length > MOST_TEXTS ? '' : formatDecimal(quantity);
+    return start === undefined ? [] : { start, direction: side === 'buy' ? 'up' : 'down', text, price: Number(price) };
+  });
 }
 
 /** The class if all signals have the same one, otherwise their number and direction. */

@@ -19,8 +19,9 @@ export class BarSeries {
     return this.bars;
   }
 
-  clear(): void {
-    this.bars = [];
+  /** Drops all but the newest bars. */
+  keep(count: number): void {
+    this.bars = this.bars.slice(-count);
   }
 
   /** Adds or replaces bars in any order. */

@@ -70,6 +70,6 @@ export class SignalLog {
 }
 
 /** Identifies a signal by its state and engine. */
-function keyOf(signal: SignalPart): string {
+export function keyOf(signal: SignalPart): string {
   return `${signal.symbol}|${signal.engine}|${signal.version}|${signal.sequence}|${signal.class}`;
 }

@@ -42,6 +42,14 @@ export interface Segments<V> {
   change(value: V): void;
 }
 
+/** The direction of each arrow key. */
+export const ARROWS: Partial<Record<string, readonly [right: number, up: number]>> = {
+  ArrowLeft: [-1, 0],
+  ArrowRight: [1, 0],
+  ArrowUp: [0, 1],
+  ArrowDown: [0, -1],
+};
+
 const STEPS: Partial<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 /** A row of buttons with one selection. It has one tab stop, and arrow keys change the selection. */

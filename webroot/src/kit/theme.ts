@@ -78,16 +78,16 @@ function applyTheme(): Palette {
   const ofSystem = prefersContrast.matches ? 'contrast' : prefersLight.matches ? 'light' : 'dark';
   root.dataset['theme'] = theme.value in THEMES ? theme.value : ofSystem;
   return {
-    ...(Object.fromEntries(COLOURS.map((name) => [name, colour(name)])) as Record<(typeof COLOURS)[number], string>),
-    lines: [0, 1, 2, 3, 4].map((index) => colour(`line-${index}`)),
+    ...(Object.fromEntries(COLOURS.map((name) => [name, colourOf(name)])) as Record<(typeof COLOURS)[number], string>),
+    lines: [0, 1, 2, 3, 4].map((index) => colourOf(`line-${index}`)),
     isDark: root.dataset['theme'] !== 'light',
     fontFamily: token('font'),
     font: `11px ${token('font')}`,
   };
 }
 
-/** The build shortens `#ffffff` to `#fff`. */
-function colour(name: string): string {
+/** A colour token of the current theme. The build shortens `#ffffff` to `#fff`. */
+export function colourOf(name: string): string {
   return token(name).replace(/^#(.)(.)(.)$/, '#$1$1$2$2$3$3');
 }
 

@@ -34,7 +34,8 @@ export function emptyBookText({ symbol, isListed, bids, asks }: InstrumentMarket
   return isListed ? `${symbol} has no orders.` : `No order book is available for ${symbol}.`;
 }
 
-function statusOf({ phase, auction }: InstrumentMarket, empty: string | undefined): [PanelStatus, string?] {
+/** The status of a panel in the trading phase. */
+export function statusOf({ phase, auction }: InstrumentMarket, empty: string | undefined): [PanelStatus, string?] {
   if (phase === '' || phase === 'continuous') {
     return empty === undefined ? ['ready'] : ['empty', empty];
   }

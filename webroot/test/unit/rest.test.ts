@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { afterEach, describe, it, mock } from 'node:test';
 import { Problem } from '../../../clients/typescript/src/bourse.ts';
-import { fetchBars, fetchConfiguration, fetchSignals, fetchState } from '../../src/rest.ts';
+import { fetchConfiguration, fetchSignals, fetchState } from '../../src/rest.ts';
 
 /** Answers every request with this, and returns the requested addresses. */
 function answering(status: number, body: unknown): readonly string[] {
@@ -25,27 +25,6 @@ const SIGNAL = {
 
 describe('REST', () => {
   afterEach(() => mock.restoreAll());
-
-  it('returns bars as scaled integers, as in frames', async () => {
-    const bar = {
-      start: 60_000_000,
-      open: '101.25',
-      high: '102.00',
-      low: '101.20',
-      close: '101.30',
-      volume: '1.500',
-      trades: 3,
-      buyVolume: '1',
-      indicators: { rsi_14: '55.5000' },
-    };
-    const rsi = { name: 'rsi:14', unit: 'percent', columns: ['rsi_14'] } as const;
-    const asked = answering(200, { candles: [bar] });
-
-    assert.deepEqual(await fetchBars('BRK/B', '5m', 5_000, { price: 2, size: 3 }, [rsi]), [
-      [60_000, 10_125, 10_200, 10_120, 10_130, 1_500, 3, 1_000, 0, null, 55.5],
-    ]);
-    assert.deepEqual(asked, ['/v1/analysis/candles/BRK%2FB?period=5m&limit=5000&indicators=rsi%3A14']);
-  });
 
   it('returns the configuration', async () => {
     const asked = answering(200, { trading: true, orderBooks: false, demo: false });

@@ -1,0 +1,125 @@
+import { decimalsOf } from '../format/number.ts';
+import { BarSeries, type BarChange } from '../frame/bars.ts';
+import type { BarTuple, ChartPart, IndicatorPart } from '../frame/wire.ts';
+import type { Scale } from '../market/instrument-market.ts';
+import { unitsOf } from '../market/scaled.ts';
+
+/** Bars of one request, and of a whole chart. */
+export const PAGE = 500;
+export const MOST_BARS = 10_000;
+
+type CandleNumber = 'open' | 'high' | 'low' | 'close' | 'volume' | 'buyVolume' | 'sellVolume' | 'vwap';
+
+/** A candle of the REST API. */
+export interface Candle extends Readonly<Partial<Record<CandleNumber, string>>> {
+  readonly start: number;
+  readonly trades: number;
+  readonly indicators?: Readonly<Record<string, string>>;
+  readonly simulated?: boolean;
+}
+
+/** Returns the newest candles before a time in microseconds, oldest first. */
+export type CandleSource = (page: { limit: number; endTime?: number }) => Promise<readonly Candle[]>;
+
+/** The bars of one instrument and period: the newest ones from frames, and older ones from REST. */
+export class ChartData {
+  scale: Scale = { price: 0, size: 0 };
+  indicators: readonly IndicatorPart[] = [];
+  error: string | undefined;
+  /** The first page of older bars has arrived or failed. */
+  isLoaded = false;
+  /** Start of the newest bar that is invented. */
+  simulatedUntil = -Infinity;
+
+  private series = new BarSeries();
+  private mayLoad = false;
+
+  constructor(
+    private readonly source: CandleSource,
+    private readonly changed: (change: BarChange) => void,
+  ) {}
+
+  get bars(): readonly BarTuple[] {
+    return this.series.all();
+  }
+
+  apply(part: ChartPart): void {
+    const { priceDecimals: price = this.scale.price, sizeDecimals: size = this.scale.size } = part;
+    if (part.replace || part.error !== this.error || price !== this.scale.price || size !== this.scale.size) {
+      this.restart(part, { price, size });
+      return;
+    }
+    const change = this.series.merge(part.bars);
+    const isFull = this.series.length > MOST_BARS + 2 * PAGE;
+    if (isFull) {
+      this.series.keep(MOST_BARS);
+    }
+    this.changed(isFull ? { kind: 'all' } : change);
+  }
+
+  /** Loads a page of older bars, unless one is in flight or there are no more. After a failure, ask again. */
+  async loadOlder(): Promise<void> {
+    const { series } = this;
+    if (!this.mayLoad || series.length >= MOST_BARS) {
+      return;
+    }
+    this.mayLoad = false;
+    const oldest = series.at(0);
+    const page = { limit: PAGE, ...(oldest && { endTime: Math.round(oldest[0] * 1_000) }) };
+    const candles = await this.source(page).catch(() => undefined);
+    if (series === this.series) {
+      const added = this.prepend(candles ?? []);
+      this.mayLoad = candles === undefined || (added > 0 && candles.length === PAGE);
+      if (added > 0 || !this.isLoaded) {
+        this.isLoaded = true;
+        this.changed({ kind: 'all' });
+      }
+    }
+  }
+
+  private restart(part: ChartPart, scale: Scale): void {
+    this.series = new BarSeries();
+    this.series.merge(part.bars);
+    this.scale = scale;
+    this.indicators = part.indicators;
+    this.error = part.error;
+    this.simulatedUntil = -Infinity;
+    this.mayLoad = part.error === undefined;
+    void this.loadOlder();
+    this.changed({ kind: 'all' });
+  }
+
+  private prepend(candles: readonly Candle[]): number {
+    const oldest = this.series.at(0)?.[0] ?? Infinity;
+    const older = candles.filter(({ open, start }) => open !== undefined && start / 1_000 < oldest);
+    const newest = older.at(-1);
+    if (this.series.length === 0 && newest !== undefined) {
+      this.scale = { price: decimalsOf(newest.close ?? ''), size: decimalsOf(newest.volume ?? '') };
+    }
+    const invented = older.findLast(({ simulated }) => simulated);
+    this.simulatedUntil = Math.max(this.simulatedUntil, (invented?.start ?? -Infinity) / 1_000);
+    this.series.merge(older.map((candle) => this.barOf(candle)));
+    return older.length;
+  }
+
+  private barOf(candle: Candle): BarTuple {
+    const price = (text = '0'): number => unitsOf(text, this.scale.price);
+    const size = (text = '0'): number => unitsOf(text, this.scale.size);
+    const plain = (text: string | undefined): number | null => (text === undefined ? null : Number(text));
+    // A running total of volume starts at another bar than in the frames, so it would not meet their line.
+    const values = this.indicators.flatMap(({ unit, columns }) =>
+      columns.map((column) => (unit === 'volume' ? null : plain(candle.indicators?.[column]))),
+    );
+    const prices = [price(candle.open), price(candle.high), price(candle.low), price(candle.close)] as const;
+    const sides = [size(candle.buyVolume), size(candle.sellVolume)] as const;
+    return [
+      candle.start / 1_000,
+      ...prices,
+      size(candle.volume),
+      candle.trades,
+      ...sides,
+      plain(candle.vwap),
+      ...values,
+    ];
+  }
+}

@@ -1,0 +1,48 @@
+import { pathOf } from '../../../clients/typescript/src/bourse.ts';
+import type { BarChange } from '../frame/bars.ts';
+import { closeOn } from '../kit/schedule.ts';
+import { server } from '../rest.ts';
+import { feed } from '../shell/services.ts';
+import type { Content } from './candles.ts';
+import { ChartData, type Candle } from './chart-data.ts';
+import type { Choices } from './choices.ts';
+
+/** Follows the bars of an instrument and of the compared ones. Changes refer to the bars of the first. */
+export function watchContent(
+  symbol: string,
+  { period, studies, compared }: Choices,
+  changed: (change: BarChange) => void,
+  until: AbortSignal,
+): Content {
+  const watch = (of: string, indicators: string, listener: (change: BarChange) => void): ChartData => {
+    const query = { period, ...(indicators !== '' && { indicators }) };
+    const source = async (page: object): Promise<readonly Candle[]> => {
+      const path = pathOf(`v1/analysis/candles/${encodeURIComponent(of)}`, { ...query, ...page, simulated: 'true' });
+      return (await server.call<{ candles: Candle[] }>('GET', path, undefined, { signal: until })).candles;
+    };
+    const bars = new ChartData(source, (change) => until.aborted || listener(change));
+    closeOn(
+      until,
+      feed.chart({ symbol: of, ...query }, (part) => bars.apply(part)),
+    );
+    return bars;
+  };
+  const report = (change: BarChange): void => {
+    if (change.kind === 'all') {
+      const oldest = data.bars[0]?.[0] ?? Infinity;
+      others.filter((other) => (other.data.bars[0]?.[0] ?? 0) > oldest).forEach((other) => other.data.loadOlder());
+    }
+    changed(change);
+  };
+  // The last change of a compared bar can arrive after the next candle has begun.
+  const newest = (): BarChange => ({
+    kind: 'some',
+    indexes: [data.bars.length - 2, data.bars.length - 1].filter((index) => index >= 0),
+  });
+  const data = watch(symbol, studies.join(), report);
+  const others = compared.map((other) => ({
+    symbol: other,
+    data: watch(other, '', (change) => report(change.kind === 'all' ? change : newest())),
+  }));
+  return { period, data, compared: others };
+}

@@ -1,0 +1,190 @@
+import './heatmap.css';
+import { html, nothing, render } from 'lit';
+import { trading } from '../account/trading.ts';
+import { Surface } from '../kit/canvas.ts';
+import { ARROWS, segments } from '../kit/controls.ts';
+import type { Value } from '../kit/value.ts';
+import { poll } from '../kit/schedule.ts';
+import type { InstrumentMarket, Print } from '../market/instrument-market.ts';
+import { followMarket } from '../market/market-panel.ts';
+import { decimalText } from '../market/scaled.ts';
+import { feed } from '../shell/services.ts';
+import type { Panel } from '../workspace/panel.ts';
+import { Picture, SHORTEST_SPAN, type Look } from './picture.ts';
+import { Recording } from './recording.ts';
+import { KEPT_SECONDS, secondOf } from './trail.ts';
+
+const SPANS = [1, 3, 10, 30].map((minutes) => ({ value: minutes * 60, label: `${minutes}m` }));
+/** Milliseconds between two drawings. A column is a second, so more drawings would show little more. */
+const REDRAW = 250;
+const ZOOM = 1.2;
+
+export function mount(panel: Panel): void {
+  const heatmap = new HeatmapPanel(panel);
+  panel.whileShowing((_symbol, until) => heatmap.start(until));
+  followMarket(panel, (market, fresh) => heatmap.add(market, fresh));
+}
+
+/** The resting orders of the last minutes as colours, with candles and trades over them. */
+class HeatmapPanel {
+  private readonly look: Value<Look>;
+  private readonly surface: Surface;
+  private shown = AbortSignal.abort();
+  private recording: Recording | undefined;
+  private picture: Picture | undefined;
+  /** The place and the right edge at the start of a drag. */
+  private grip: { readonly x: number; readonly end: number } | undefined;
+
+  constructor(private readonly panel: Panel) {
+    this.look = panel.setting<Look>('look', { span: 180, candles: true, trades: true, brightness: 0 });
+    this.surface = new Surface(
+      'Heat map of the order book. Arrow keys move the cursor, and Enter picks its price.',
+      (...canvas) => {
+        this.picture?.draw(...canvas, this.look.value);
+        this.render();
+      },
+      panel.closed,
+    );
+    this.look.watch(this.surface.invalidate, panel.closed);
+    this.listen(this.surface.canvas);
+    panel.hotkey({ key: '+', label: 'Zoom in', run: () => this.zoom(1 / ZOOM) });
+    panel.hotkey({ key: '-', label: 'Zoom out', run: () => this.zoom(ZOOM) });
+    this.render();
+  }
+
+  start(until: AbortSignal): void {
+    this.shown = until;
+    this.recording = this.picture = undefined;
+    const redraw = (): void => {
+      this.recording?.trail.advance(secondOf(feed.time));
+      this.surface.invalidate();
+    };
+    poll(REDRAW, redraw, until);
+  }
+
+  add(market: InstrumentMarket, fresh: readonly Print[]): void {
+    const { shown } = this;
+    if (['loading', 'stale', 'disconnected'].includes(market.state)) {
+      // The picture stands still. The next recording loads what was missed.
+      this.recording = undefined;
+    } else if (this.picture !== undefined && this.recording?.fits(market)) {
+      this.recording.add(market, fresh);
+      this.picture.market = market;
+    } else {
+      this.recording = new Recording(market, feed.time);
+      this.recording
+        .loadPast(trading.bourse, shown)
+        .catch((error: unknown) => shown.aborted || console.warn('past books:', error));
+      this.picture = new Picture(this.recording.trail, market);
+    }
+  }
+
+  private listen(canvas: HTMLCanvasElement): void {
+    canvas.tabIndex = 0;
+    canvas.dataset['autofocus'] = '';
+    canvas.addEventListener('pointerdown', ({ offsetX, pointerId }) => {
+      canvas.setPointerCapture(pointerId);
+      this.grip = { x: offsetX, end: this.picture?.view?.seconds.to ?? 0 };
+    });
+    canvas.addEventListener('pointermove', ({ offsetX: x, offsetY: y }) => {
+      const view = this.picture?.view;
+      if (view !== undefined && this.grip !== undefined) {
+        this.picture?.scrollTo(this.grip.end + ((this.grip.x - x) / view.width) * view.columns);
+      }
+      this.point({ x, y });
+    });
+    canvas.addEventListener('lostpointercapture', () => (this.grip = undefined));
+    canvas.addEventListener('pointerleave', () => this.point(undefined));
+    canvas.addEventListener('blur', () => this.point(undefined));
+    canvas.addEventListener('dblclick', () => this.pick());
+    canvas.addEventListener('keydown', (event) => this.pressed(event));
+    const wheeled = (event: WheelEvent): void => {
+      event.preventDefault();
+      this.zoom(ZOOM ** (event.deltaY / 100));
+    };
+    canvas.addEventListener('wheel', wheeled, { passive: false });
+  }
+
+  private pressed(event: KeyboardEvent): void {
+    const { picture } = this;
+    const arrow = ARROWS[event.key];
+    if (event.key === 'Enter') {
+      this.pick();
+    } else if (arrow !== undefined && picture?.view !== undefined && !event.altKey) {
+      event.preventDefault();
+      const { view, market } = picture;
+      const steps = event.shiftKey ? 10 : 1;
+      const from = picture.cursor ?? { x: view.width, y: market.last === undefined ? 0 : view.y(market.last) };
+      const x = view.x(view.secondAt(from.x) + 0.5 + arrow[0] * steps);
+      if (x < 0 || x > view.width) {
+        picture.scrollTo(view.seconds.to + arrow[0] * steps);
+      }
+      this.point({ x, y: view.y(view.priceAt(from.y) + arrow[1] * steps * view.rowStep) });
+    }
+  }
+
+  private point(at: Picture['cursor']): void {
+    if (this.picture?.view !== undefined) {
+      this.picture.cursor = at && { x: Math.max(0, at.x), y: Math.max(0, Math.min(at.y, this.picture.view.height)) };
+      this.surface.invalidate();
+    }
+  }
+
+  private pick(): void {
+    const { view, cursor, market } = this.picture ?? {};
+    if (view && cursor && market) {
+      this.panel.pick({ price: decimalText(view.priceAt(cursor.y), market.scale.price) });
+    }
+  }
+
+  private zoom(factor: number): void {
+    const shown = this.picture?.view?.columns ?? this.look.value.span;
+    this.change({ span: Math.max(SHORTEST_SPAN, Math.min(KEPT_SECONDS, Math.round(shown * factor))) });
+  }
+
+  private change(part: Partial<Look>): void {
+    this.look.set({ ...this.look.value, ...part });
+  }
+
+  private render(): void {
+    const { picture } = this;
+    const look = this.look.value;
+    const toggle = (layer: 'candles' | 'trades', label: string): unknown =>
+      html`<button
+        type="button"
+        class="button ghost"
+        aria-pressed=${look[layer]}
+        @click=${() => this.change({ [layer]: !look[layer] })}
+      >
+        ${label}
+      </button>`;
+    const slid = (event: Event): void => this.change({ brightness: (event.target as HTMLInputElement).valueAsNumber });
+    const readout = picture?.readout();
+    const back = html`<button type="button" class="pill" @click=${() => picture?.scrollTo(Infinity)}>
+      Back to now
+    </button>`;
+    render(
+      html`<div class="toolbar">
+          ${segments({ label: 'Time across the map', options: SPANS, value: look.span, change: (span) => this.change({ span }) })}
+          ${toggle('candles', 'Candles')} ${toggle('trades', 'Trades')}
+          <span class="gap"></span>
+          <input
+            class="heatmap-brightness"
+            type="range"
+            min="-4"
+            max="4"
+            title="Brightness"
+            aria-label="Brightness"
+            .value=${String(look.brightness)}
+            @input=${slid}
+          />
+        </div>
+        <div class="heatmap-stage">
+          ${this.surface.element}
+          <output class="heatmap-readout number" data-testid="readout" ?hidden=${!readout}>${readout}</output>
+          ${picture?.end === undefined ? nothing : back}
+        </div>`,
+      this.panel.root,
+    );
+  }
+}

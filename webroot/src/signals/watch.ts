@@ -1,0 +1,47 @@
+import { SignalLog } from '../frame/signals.ts';
+import { closeOn, poll } from '../kit/schedule.ts';
+import { fetchSignals } from '../rest.ts';
+import { feed } from '../shell/services.ts';
+
+const EARLIER_SIGNALS = 300;
+/** Milliseconds between two reports. Nobody can read a list that moves more often. */
+const PAUSE = 500;
+
+/** Reports the recent and the new signals of one instrument or of all. It loads missed ones after a reconnection. */
+export function watchSignals(symbol: string | undefined, until: AbortSignal, changed: (log: SignalLog) => void): void {
+  const log = new SignalLog();
+  let reported = 0;
+  let connection: number | undefined;
+  const report = (): void => {
+    reported = log.taken;
+    if (!until.aborted) {
+      changed(log);
+    }
+  };
+  const load = (): Promise<void> =>
+    fetchSignals(EARLIER_SIGNALS, symbol)
+      .then(
+        (signals) => log.add(signals),
+        (error: unknown) => console.warn('earlier signals:', error),
+      )
+      .then(report);
+  closeOn(
+    until,
+    feed.signals((signals, skipped) =>
+      log.add(
+        signals.filter((signal) => symbol === undefined || signal.symbol === symbol),
+        skipped,
+      ),
+    ),
+  );
+  closeOn(
+    until,
+    feed.status(({ phase, connections }) => {
+      if ((phase === 'live' || phase === 'recovered' || phase === 'stale') && connections !== connection) {
+        connection = connections;
+        void load();
+      }
+    }),
+  );
+  poll(PAUSE, () => (log.taken === reported ? undefined : report()), until);
+}

@@ -1,0 +1,72 @@
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import { setImmediate as settled } from 'node:timers/promises';
+import { ChartData, MOST_BARS, PAGE, type Candle } from '../../src/chart/chart-data.ts';
+import type { BarTuple, ChartPart } from '../../src/frame/wire.ts';
+
+const RSI = { name: 'rsi:14', unit: 'percent', columns: ['rsi_14'] } as const;
+const PRICES = { open: '101.25', high: '102.00', low: '101.20', close: '101.30', volume: '1.500', trades: 3 };
+
+function frame(starts: readonly number[], replace = true): ChartPart {
+  const bars = starts.map((start): BarTuple => [start, 1, 1, 1, 1, 1, 1]);
+  return { symbol: 'A', period: '1m', indicators: [RSI], priceDecimals: 2, sizeDecimals: 3, replace, bars };
+}
+
+/** Data whose requests get these answers, one after the other. */
+function answering(...answers: (Candle[] | Error)[]): { data: ChartData; asked: unknown[] } {
+  const asked: unknown[] = [];
+  const source = async ({ endTime }: { endTime?: number }): Promise<Candle[]> => {
+    const answer = answers[asked.push(endTime) - 1] ?? [];
+    return answer instanceof Error ? Promise.reject(answer) : answer;
+  };
+  return { data: new ChartData(source, () => {}), asked };
+}
+
+describe('the bars of a chart', () => {
+  it('begin with older ones from REST, in the form of frames, and know which are invented', async () => {
+    const { data } = answering([
+      { ...PRICES, start: 60e6, buyVolume: '1', indicators: { rsi_14: '55.5000' }, simulated: true },
+    ]);
+
+    data.apply(frame([120_000]));
+    await settled();
+
+    assert.deepEqual(data.bars[0], [60_000, 10_125, 10_200, 10_120, 10_130, 1_500, 3, 1_000, 0, null, 55.5]);
+    assert.deepEqual([data.bars.length, data.simulatedUntil], [2, 60_000]);
+  });
+
+  it('are loaded page by page, again after a failure, and not beyond the oldest', async () => {
+    const page = Array.from({ length: PAGE }, (_, index) => ({ ...PRICES, start: (7 + index) * 1_000 }));
+    const { data, asked } = answering(page, new Error('unavailable'), []);
+
+    data.apply(frame([9_000]));
+    await settled();
+    for (let scrolls = 0; scrolls < 4; scrolls++) {
+      await data.loadOlder();
+    }
+
+    assert.deepEqual(asked, [9_000_000, 7_000, 7_000]);
+  });
+
+  it('ignore a page that was requested before a split', async () => {
+    const { data } = answering([{ ...PRICES, start: 0 }], []);
+
+    data.apply(frame([5]));
+    data.apply(frame([6]));
+    await settled();
+
+    assert.deepEqual(
+      data.bars.map(([start]) => start),
+      [6],
+    );
+  });
+
+  it('are limited to the newest', () => {
+    const { data } = answering();
+    data.apply(frame([]));
+
+    data.apply(frame([...Array(2 * MOST_BARS).keys()], false));
+
+    assert.deepEqual([data.bars.length, data.bars[0]?.[0]], [MOST_BARS, MOST_BARS]);
+  });
+});

@@ -1,0 +1,115 @@
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import { Heat } from '../../src/heatmap/heat.ts';
+import { Recording } from '../../src/heatmap/recording.ts';
+import { KEPT_SECONDS, pack, Trail, type PackedBook } from '../../src/heatmap/trail.ts';
+import { rangeOf, steady, Viewport } from '../../src/heatmap/viewport.ts';
+import type { InstrumentMarket, Print } from '../../src/market/instrument-market.ts';
+
+const bids = (...prices: number[]): PackedBook =>
+  pack(
+    prices.map((price) => [price, 10, 1]),
+    [],
+  );
+const buy = (id: number, second: number, price: number): Print => ({
+  id: String(id),
+  time: second * 1_000,
+  price,
+  size: 2,
+  aggressor: 'buy',
+});
+
+function trailWith(book: PackedBook): Trail {
+  const trail = new Trail();
+  trail.advance(10);
+  trail.setBook(book);
+  return trail;
+}
+
+describe('the heat map', () => {
+  it('keeps a book in force until the next one, and forgets old seconds', () => {
+    const trail = trailWith(bids(100));
+    trail.addTrades([buy(1, 10, 100)]);
+
+    trail.advance(10 + KEPT_SECONDS);
+
+    assert.deepEqual(
+      [10, 11, trail.now].map((second) => trail.book(second)?.bid),
+      [undefined, 100, 100],
+    );
+    assert.deepEqual([trail.first, trail.trading(0, 20, 1).size], [11, 0]);
+  });
+
+  it('joins trades to candles with the volume of each aggressor', () => {
+    const trail = new Trail();
+    trail.addTrades([buy(1, 10, 101), buy(2, 10, 103), { ...buy(3, 14, 99), aggressor: 'sell' }, buy(4, 15, 200)]);
+
+    assert.deepEqual(trail.trading(12, 20, 5).get(10), {
+      open: 101,
+      high: 103,
+      low: 99,
+      close: 99,
+      buy: { size: 4, value: 408 },
+      sell: { size: 2, value: 198 },
+      auction: { size: 0, value: 0 },
+    });
+  });
+
+  it('adds up the levels of a row if ticks are too thin to see', () => {
+    const view = new Viewport({ from: 10, to: 11 }, { low: 50, high: 150 }, 1, 100, 60);
+    const heat = new Heat();
+
+    heat.fill(trailWith(bids(105, 104, 100, 1)), view, 1);
+
+    assert.deepEqual(
+      [105, 100, 95].map((price) => heat.size(0, view.rowOf(price))),
+      [10, 20, 0],
+    );
+    assert.deepEqual(
+      [0, 30, 1e12].map((size) => heat.shade(size)),
+      [0, 128, 255],
+    );
+  });
+
+  it('moves its axis neither for a distant order nor for a small change', () => {
+    const shown = { low: 0, high: 100 };
+
+    assert.deepEqual(rangeOf(trailWith(bids(100, 99, 98, 1)), 10, 11, 1), { low: 94, high: 106 });
+    assert.equal(steady(shown, { low: 3, high: 103 }), shown);
+    assert.notEqual(steady(shown, { low: 20, high: 120 }), shown);
+  });
+
+  it('loads the past with the depth that the user may see, and counts each trade once', async () => {
+    const known: Partial<InstrumentMarket> = {
+      symbol: 'A',
+      isListed: true,
+      scale: { price: 0, size: 0 },
+      depth: 5,
+      time: 12_500,
+      bids: [[101, 1, 1]],
+      asks: [],
+    };
+    const market = { ...known, trades: [buy(2, 13, 101), buy(1, 13, 101)] } as InstrumentMarket;
+    const past = {
+      books: [{ time: 10_200_000, bids: [{ price: '100', quantity: '1' }], asks: [] }],
+      trades: [{ id: '1', time: 13_000_000, price: '101', quantity: '2', aggressor: 'buy' }],
+    };
+    const asked: string[] = [];
+    const call = async <T>(_method: string, path: string): Promise<T> => {
+      asked.push(path);
+      return past as T;
+    };
+    const recording = new Recording(market, 13_000);
+
+    recording.add(market, market.trades.toReversed());
+    await recording.loadPast({ call }, new AbortController().signal);
+
+    assert.match(asked[0] ?? '', /depth=5&endTime=12000000&/);
+    assert.deepEqual(
+      [9, 10, 11, 12, 13].map((second) => recording.trail.book(second)?.bid),
+      [undefined, 100, 100, 101, 101],
+    );
+    assert.equal(recording.trail.trading(13, 14, 1).get(13)?.buy.size, 4);
+    assert.equal(recording.fits({ ...market, depth: 50 }), false);
+  });
+});
