@@ -22,6 +22,13 @@ spec:
                 name: bourse-web
                 port:
                   name: http
+          - path: /v1/chat
+            pathType: Prefix
+            backend:
+              service:
+                name: bourse-web
+                port:
+                  name: http
           - path: /v1
             pathType: Prefix
             backend:

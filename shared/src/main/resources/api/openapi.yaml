@@ -1928,6 +1928,107 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
+  /v1/chat/rooms:
+    x-group: web
+    get:
+      operationId: chatRooms
+      summary: List your rooms of the chat
+      description: After this call, other users can add you to their rooms.
+      security: [{session: []}]
+      parameters:
+        - {name: version, in: query, schema: {type: string, minLength: 1, maxLength: 16}, description: Wait up to 10 s while the list has this version}
+      responses:
+        '200':
+          description: The rooms
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ChatRooms'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      operationId: createChatRoom
+      summary: Create a private room
+      description: You are its first member and its owner.
+      security: [{session: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewChatRoom'}
+      responses:
+        '200':
+          description: The new room
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ChatRoom'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/chat/rooms/{room}/messages:
+    x-group: web
+    get:
+      operationId: chatMessages
+      summary: List the messages of a room
+      description: For members. A room keeps its newest 200 messages.
+      security: [{session: []}]
+      parameters:
+        - $ref: '#/components/parameters/ChatRoom'
+        - {name: after, in: query, schema: {type: integer, minimum: 0, maximum: 9007199254740991}, description: Only messages with a higher sequence}
+      responses:
+        '200':
+          description: The messages, oldest first
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ChatMessages'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      operationId: sendChatMessage
+      summary: Send a message
+      description: For members. A message that is sent again with its id is stored once.
+      security: [{session: []}]
+      parameters:
+        - $ref: '#/components/parameters/ChatRoom'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewChatMessage'}
+      responses:
+        '200':
+          description: The stored message
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ChatMessage'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/chat/rooms/{room}/members/{user}:
+    x-group: web
+    put:
+      operationId: addChatMember
+      summary: Add a member to a room
+      description: For the owner. The user must have opened the chat in the last 30 days.
+      security: [{session: []}]
+      parameters:
+        - $ref: '#/components/parameters/ChatRoom'
+        - $ref: '#/components/parameters/ChatMember'
+      responses:
+        '200':
+          description: The room after the change
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ChatRoom'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      operationId: removeChatMember
+      summary: Remove a member from a room
+      description: The owner removes any member. Other members can only leave.
+      security: [{session: []}]
+      parameters:
+        - $ref: '#/components/parameters/ChatRoom'
+        - $ref: '#/components/parameters/ChatMember'
+      responses:
+        '200':
+          description: The room after the change
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ChatRoom'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/analysis/news:
     x-group: web
     get:
@@ -2483,6 +2584,8 @@ components:
     vendor: {type: http, scheme: bearer, description: Token of the setting news.tokens}
     key: {type: apiKey, in: header, name: Bourse-Key, description: 'Signed request, also with Bourse-Timestamp, Bourse-Nonce and Bourse-Signature'}
   parameters:
+    ChatRoom: {name: room, in: path, required: true, schema: {type: string, pattern: '^[a-z0-9-]{1,36}$', description: floor or the id of a room}, description: The room}
+    ChatMember: {name: user, in: path, required: true, schema: {type: string, pattern: '^[a-z0-9._~-]{1,64}$', description: the name of a user}, description: The member}
     ReportAccount: {name: account, in: query, schema: {type: integer, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
     ReportSymbol: {name: symbol, in: query, schema: {type: string, minLength: 1, maxLength: 16}, description: Only this instrument}
     ReportStart: {name: startTime, in: query, schema: {type: integer, format: int64, minimum: 0}, description: Start in microseconds since 1970 UTC}
@@ -4017,6 +4120,51 @@ components:
         time: {type: integer, description: 'Time of the last change at the venue, microseconds since 1970 UTC'}
         bids: {type: array, items: {$ref: '#/components/schemas/VenueLevel'}, description: Highest price first}
         asks: {type: array, items: {$ref: '#/components/schemas/VenueLevel'}, description: Lowest price first}
+    NewChatRoom:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, maxLength: 32, pattern: '\S', description: a name that is not blank}
+    ChatRoom:
+      type: object
+      additionalProperties: false
+      required: [id, name, members, sequence]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        members: {type: array, items: {type: string}, description: The owner is the first. Empty for the floor}
+        sequence: {type: integer, description: Number of the newest message}
+    ChatRooms:
+      type: object
+      additionalProperties: false
+      required: [version, rooms]
+      properties:
+        version: {type: string}
+        rooms: {type: array, items: {$ref: '#/components/schemas/ChatRoom'}}
+    NewChatMessage:
+      type: object
+      additionalProperties: false
+      required: [id, text]
+      properties:
+        id: {type: string, minLength: 1, maxLength: 64, description: Unique among your messages}
+        text: {type: string, maxLength: 500, pattern: '\S', description: a text that is not blank}
+    ChatMessage:
+      type: object
+      additionalProperties: false
+      required: [sequence, time, user, kind, text]
+      properties:
+        sequence: {type: integer}
+        time: {type: integer, description: Microseconds since 1970 UTC}
+        user: {type: string}
+        kind: {type: string, enum: [text, added, removed]}
+        text: {type: string, description: The text or the name of the member}
+    ChatMessages:
+      type: object
+      additionalProperties: false
+      required: [messages]
+      properties:
+        messages: {type: array, items: {$ref: '#/components/schemas/ChatMessage'}}
     NewNewsItem:
       type: object
       required: [id, time, symbols, headline]

@@ -3,6 +3,7 @@ package dev.bourse.checks.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.bourse.web.chat.ChatService;
 import dev.bourse.web.proxy.Upstream;
 import dev.bourse.web.rest.RestApi;
 import java.util.Map;
@@ -17,7 +18,8 @@ class IngressTest {
     @ValueSource(strings = {"staging", "production"})
     void theIngressRoutesByTheSamePrefixesAsWeb(String overlay) {
         assumeTrue(Manifests.canRender(), "kubectl is not installed: overlays are not rendered");
-        Map<String, String> expected = new TreeMap<>(Map.of("/", "bourse-web", RestApi.PREFIX, "bourse-web"));
+        Map<String, String> expected = new TreeMap<>(
+                Map.of("/", "bourse-web", RestApi.PREFIX, "bourse-web", ChatService.PREFIX, "bourse-web"));
         for (Upstream upstream : Upstream.values()) {
             expected.put(upstream.prefix(), "bourse-" + upstream.group());
         }

@@ -26,12 +26,13 @@ import org.jspecify.annotations.Nullable;
  * Stores a small Hazelcast map in a file, which has each change. The file is rewritten when most changes are outdated.
  */
 final class DiskMap implements MapStore<Object, Object> {
-    /** The maps with which the analysis continues: instruments, news, and what the feeds know. */
+    /** The maps with which the analysis continues: instruments, news, chat, and what the feeds know. */
     static final List<String> NAMES = List.of(
             "bourse.instruments",
             "bourse.symbols",
             "bourse.counters",
             "bourse.news",
+            "bourse.chat",
             "bourse.data.vendors",
             "bourse.exchange.assets",
             "bourse.exchange.instruments");

@@ -5,7 +5,8 @@ import com.hazelcast.map.IMap;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Texts in a Hazelcast map. */
 final class HazelcastTexts implements SharedTexts {
@@ -33,8 +34,15 @@ final class HazelcastTexts implements SharedTexts {
     }
 
     @Override
-    public Future<String> putIfAbsent(String key, String text) {
-        return ClusterRetry.call(vertx, vertx.getOrCreateContext(), () -> map.submitToKey(key, new FirstText(text)));
+    public Future<Optional<String>> get(String key) {
+        return ClusterRetry.call(vertx, vertx.getOrCreateContext(), () -> map.getAsync(key))
+                .map(Optional::ofNullable);
+    }
+
+    @Override
+    public Future<String> replace(String key, @Nullable String expected, String text) {
+        return ClusterRetry.call(
+                vertx, vertx.getOrCreateContext(), () -> map.submitToKey(key, new ReplaceText(expected, text)));
     }
 
     @Override
@@ -54,12 +62,14 @@ final class HazelcastTexts implements SharedTexts {
     }
 
     /** Always writes, because an earlier attempt may not have reached the backup. */
-    private record FirstText(String text) implements EntryProcessor<String, String, String> {
+    private record ReplaceText(@Nullable String expected, String text)
+            implements EntryProcessor<String, String, String> {
         @Override
         public String process(Map.Entry<String, String> entry) {
-            String first = Objects.requireNonNullElse(entry.getValue(), text);
-            entry.setValue(first);
-            return first;
+            String before = entry.getValue();
+            String after = before == null || before.equals(expected) ? text : before;
+            entry.setValue(after);
+            return after;
         }
     }
 }

@@ -21,13 +21,20 @@ public final class Logs {
     private final ReplayLog signals;
     private final Function<String, CheckpointStore> checkpoints;
     private final SharedTexts news;
+    private final SharedTexts chat;
 
     private Logs(ReplayLog ticks, ReplayLog signals, Function<String, CheckpointStore> checkpoints) {
-        this(ticks, signals, checkpoints, SharedTexts.NONE);
+        this(ticks, signals, checkpoints, SharedTexts.NONE, SharedTexts.NONE);
     }
 
-    private Logs(ReplayLog ticks, ReplayLog signals, Function<String, CheckpointStore> checkpoints, SharedTexts news) {
+    private Logs(
+            ReplayLog ticks,
+            ReplayLog signals,
+            Function<String, CheckpointStore> checkpoints,
+            SharedTexts news,
+            SharedTexts chat) {
         this.news = news;
+        this.chat = chat;
         this.ticks = ticks;
         this.signals = signals;
         this.checkpoints = checkpoints;
@@ -36,7 +43,11 @@ public final class Logs {
     static Logs of(Vertx vertx, HazelcastInstance hazelcast, LogOptions options) {
         Logs logs = ofPartitions(vertx, hazelcast, options);
         return new Logs(
-                logs.ticks, logs.signals, logs.checkpoints, new HazelcastTexts(vertx, hazelcast.getMap("bourse.news")));
+                logs.ticks,
+                logs.signals,
+                logs.checkpoints,
+                new HazelcastTexts(vertx, hazelcast.getMap("bourse.news")),
+                new HazelcastTexts(vertx, hazelcast.getMap("bourse.chat")));
     }
 
     private static Logs ofPartitions(Vertx vertx, HazelcastInstance hazelcast, LogOptions options) {
@@ -94,6 +105,11 @@ public final class Logs {
     /** The news items. */
     public SharedTexts news() {
         return news;
+    }
+
+    /** The users and rooms of the chat. */
+    public SharedTexts chat() {
+        return chat;
     }
 
     /** The checkpoints of a group. */

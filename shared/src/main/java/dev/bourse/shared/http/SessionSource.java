@@ -49,7 +49,12 @@ public interface SessionSource {
                         "'" + address + "' is not the address of a gateway, allowed is none or an address such as "
                                 + DEFAULT_ADDRESS);
             }
-            return new Options(gateway, settings.text("sessions.gateway-key").flatMap(text -> key(settings, text)));
+            return new Options(gateway, keyOf(settings));
+        }
+
+        /** Reads only the key, for a group that knows the gateway by another setting. */
+        public static Optional<VerifyingKey> keyOf(Settings settings) {
+            return settings.text("sessions.gateway-key").flatMap(text -> key(settings, text));
         }
 
         private static Optional<VerifyingKey> key(Settings settings, String text) {

@@ -137,7 +137,7 @@ public final class ContractCalls {
         Map<String, String> unexpected = new LinkedHashMap<>();
         for (Made made : all(document)) {
             for (Map.Entry<String, Made> slip : made.slips().entrySet()) {
-                if (made.body() == null && slip.getValue().body() == null) {
+                if (made.method().equals("GET") && slip.getValue().body() == null) {
                     JsonObject problem = question.ask(slip.getValue().target());
                     String actual = "%s %s %s"
                             .formatted(problem.getValue("status"), problem.getValue("code"), problem.getValue("field"));

@@ -25,8 +25,13 @@ public final class TestSessions implements SessionSource {
 
     /** A valid token of a session. */
     public String token(Role role, String session) {
+        return token("someone", role, session);
+    }
+
+    /** A valid token of a user. */
+    public String token(String user, Role role, String session) {
         long now = clock.millis() / 1_000;
-        return new AccessToken("someone", role, session, "test", now, now + LIFE_SECONDS).write(key);
+        return new AccessToken(user, role, session, "test", now, now + LIFE_SECONDS).write(key);
     }
 
     /** A token that expired a second ago. */

@@ -3,11 +3,13 @@ package dev.bourse.web;
 import dev.bourse.shared.bar.Bar;
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.http.HttpListener;
+import dev.bourse.shared.http.SessionSource;
 import dev.bourse.shared.indicator.Indicator;
 import dev.bourse.shared.instrument.Universe;
 import dev.bourse.web.bridge.Bridge;
 import dev.bourse.web.chart.Chart;
 import dev.bourse.web.chart.Charts;
+import dev.bourse.web.chat.ChatService;
 import dev.bourse.web.market.ConflatingBuffer;
 import dev.bourse.web.market.InstrumentTable;
 import dev.bourse.web.market.MarketView;
@@ -128,16 +130,20 @@ public final class WebServer extends VerticleBase {
                 CHART_CHECK_MILLIS,
                 timer -> charts.due(node.clock().millis()).forEach(request -> refresh(request, owners, history)));
         news.onItem(item -> stream.sendNews(item.symbols(), item.toJson()));
-        return news.start(context)
+        ChatService chat = new ChatService(node, context, options.chat(), sessions());
+        return Future.all(news.start(context), chat.start())
                 .compose(
                         loaded -> vertx.executeBlocking(() -> StaticFileHandler.load(WebServer.class.getClassLoader())))
-                .compose(files -> rest.router(vertx, stream).compose(api -> listen(router(files, api, bridge))));
+                .compose(files -> rest.router(vertx, stream, chat).compose(api -> listen(router(files, api, bridge))));
     }
 
-    @Override
-    public Future<?> stop() {
-        news.stop();
-        return Future.succeededFuture();
+    private SessionSource sessions() {
+        return upstreams
+                .sessions()
+                .orElseGet(() -> new SessionSource.Options(
+                                upstreams.origin(Upstream.GATEWAY),
+                                options.chat().gatewayKey())
+                        .source(vertx));
     }
 
     private void measure() {

@@ -74,6 +74,8 @@ public enum ErrorCode {
     INVALID_AMOUNT(400, "An amount must be above 0"),
     AMOUNT_OVERFLOW(422, "The asset's total over all accounts would be too large"),
     INVALID_REFERENCE(400, "A transfer's reference has 1 to 36 printable ASCII characters"),
+    UNKNOWN_ROOM(404, "The chat has no such room, or the user is not a member"),
+    CHAT_LIMIT(409, "The chat has the maximum number of rooms, or the room that of members"),
     DUPLICATE_NEWS_ID(409, "The vendor used the id for another news item"),
     DUPLICATE_REFERENCE(409, "The account used the reference for another transfer"),
     TRANSFER_REPEATED(409, "The same transfer was made before, or is in this state already"),

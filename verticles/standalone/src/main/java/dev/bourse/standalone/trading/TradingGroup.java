@@ -15,6 +15,7 @@ import dev.bourse.reporting.ReportingGroup;
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.http.Origin;
+import dev.bourse.shared.http.SessionSource;
 import dev.bourse.shared.launch.Group;
 import dev.bourse.standalone.participants.ParticipantsGroup;
 import dev.bourse.standalone.services.SimulatedServicesGroup;
@@ -175,6 +176,11 @@ public final class TradingGroup implements Group {
         @Override
         public boolean has(Upstream upstream) {
             return enabled;
+        }
+
+        @Override
+        public Optional<SessionSource> sessions() {
+            return Optional.of(gateway::ended);
         }
 
         @Override

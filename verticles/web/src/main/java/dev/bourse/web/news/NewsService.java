@@ -33,7 +33,6 @@ public final class NewsService {
     private final Counter received;
     private final Counter failures;
     private int inFlight;
-    private volatile boolean stopped;
 
     /**
      * The options of the news.
@@ -63,16 +62,7 @@ public final class NewsService {
                         TRIM_MILLIS,
                         due -> index.beyond(options.kept())
                                 .forEach(item -> node.logs().news().remove(item.key())));
-        return on(context, node.logs().news().follow((key, text) -> {
-            if (!stopped) {
-                context.runOnContext(now -> changed(key, text));
-            }
-        }));
-    }
-
-    /** Ignores further items, since the cluster outlives the context. */
-    public void stop() {
-        stopped = true;
+        return node.logs().news().on(context).follow(this::changed);
     }
 
     /** Calls a listener for each new item. */
@@ -96,7 +86,7 @@ public final class NewsService {
             throw Problem.of(ErrorCode.OVERLOADED).retryAfter(1);
         }
         inFlight++;
-        return on(Vertx.currentContext(), item.storeIn(node.logs().news())).transform(stored -> {
+        return item.storeIn(node.logs().news().on(Vertx.currentContext())).transform(stored -> {
             inFlight--;
             if (stored.failed()) {
                 failures.increment();
@@ -136,10 +126,5 @@ public final class NewsService {
         index.add(item);
         received.increment();
         listeners.forEach(listener -> listener.accept(item));
-    }
-
-    /** The cluster has another Vert.x than the clients. */
-    private static <T> Future<T> on(Context context, Future<T> future) {
-        return Future.fromCompletionStage(future.toCompletionStage(), context);
     }
 }

@@ -1,6 +1,7 @@
 package dev.bourse.web.proxy;
 
 import dev.bourse.shared.http.Origin;
+import dev.bourse.shared.http.SessionSource;
 import java.util.Map;
 import java.util.Optional;
 
@@ -21,6 +22,11 @@ public interface Upstreams {
     /** Whether the gateway offers demo accounts with play money to users on this machine. */
     default boolean hasDemo() {
         return false;
+    }
+
+    /** The sessions of a gateway in this process. */
+    default Optional<SessionSource> sessions() {
+        return Optional.empty();
     }
 
     /** A text that all users of the page must see, such as the time of a restored exchange. */
@@ -45,6 +51,11 @@ public interface Upstreams {
             @Override
             public boolean has(Upstream upstream) {
                 return named.containsKey(upstream) || others.has(upstream);
+            }
+
+            @Override
+            public Optional<SessionSource> sessions() {
+                return named.containsKey(Upstream.GATEWAY) ? Optional.empty() : others.sessions();
             }
 
             @Override

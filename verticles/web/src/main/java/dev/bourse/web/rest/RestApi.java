@@ -14,6 +14,7 @@ import dev.bourse.shared.http.problem.Problem;
 import dev.bourse.shared.indicator.Indicator;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.Signal;
+import dev.bourse.web.chat.ChatService;
 import dev.bourse.web.market.InstrumentTable;
 import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.RowColumn;
@@ -88,7 +89,7 @@ public final class RestApi {
     }
 
     /** Creates the router of all operations. Fails if the contract cannot be read. */
-    public Future<Router> router(Vertx vertx, AnalysisStream stream) {
+    public Future<Router> router(Vertx vertx, AnalysisStream stream, ChatService chat) {
         return Contract.readAll(vertx).map(all -> {
             Contract contract = Contract.of(all, GROUP);
             SignalExplanations explanations = new SignalExplanations(owners, history);
@@ -104,9 +105,12 @@ public final class RestApi {
                             "explainSignal",
                             answering(request -> explanations.explain(instrument(request.required("symbol")), request)))
                     .put("signals", answering(this::signals));
+            chat.addTo(operations);
             Router router = Router.router(vertx);
             router.get("/openapi.json").handler(context -> Responses.send(context, Reply.ok(all)));
             router.post(PREFIX + "/news").handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));
+            router.post(ChatService.PREFIX + "/*")
+                    .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));
             router.get(PREFIX + "/stream").handler(stream.start(vertx, contract));
             router.route().subRouter(ContractRouter.create(vertx, contract, operations));
             return router;

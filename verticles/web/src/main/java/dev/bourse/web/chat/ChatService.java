@@ -1,0 +1,232 @@
+package dev.bourse.web.chat;
+
+import dev.bourse.shared.access.SessionReader;
+import dev.bourse.shared.access.VerifyingKey;
+import dev.bourse.shared.cluster.Node;
+import dev.bourse.shared.config.Settings;
+import dev.bourse.shared.http.ApiRequest;
+import dev.bourse.shared.http.BearerTokens;
+import dev.bourse.shared.http.Operations;
+import dev.bourse.shared.http.Reply;
+import dev.bourse.shared.http.SessionFollower;
+import dev.bourse.shared.http.SessionSource;
+import dev.bourse.shared.http.limit.TokenBuckets;
+import dev.bourse.shared.http.problem.ErrorCode;
+import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.shared.telemetry.Counter;
+import dev.bourse.shared.time.Clock;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers the calls of {@code /v1/chat}. Used on the clients' context. */
+public final class ChatService {
+    /** The path prefix of all calls. */
+    public static final String PREFIX = "/v1/chat";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ChatService.class);
+    private static final long WAIT_MILLIS = 10_000;
+    private static final long WAKE_MILLIS = 100;
+    private static final long CLEAN_MILLIS = 10_000;
+    private static final int MAX_CALLS = 10_000;
+
+    private final Vertx vertx;
+    private final Clock clock;
+    private final Chat chat;
+    private final SessionSource gateway;
+    private final SessionReader sessions;
+    private final TokenBuckets<String> reads = new TokenBuckets<>(25, 100, MAX_CALLS);
+    private final TokenBuckets<String> writes = new TokenBuckets<>(1, 20, MAX_CALLS);
+    private final Counter sent;
+    private final Counter failures;
+    private List<WaitingCall> waiting = new ArrayList<>();
+    private @Nullable Future<Void> followingSessions;
+    private long wokenAtChange;
+    private int calls;
+
+    /**
+     * The options of the chat.
+     *
+     * @param maxRooms number of rooms that users can create
+     * @param gatewayKey the only key that may sign access tokens. If it is empty, the gateway names its key
+     */
+    public record Options(int maxRooms, Optional<VerifyingKey> gatewayKey) {
+        /** Reads {@code chat.max-rooms} and {@code sessions.gateway-key}. */
+        public static Options from(Settings settings) {
+            return new Options(
+                    settings.integer("chat.max-rooms", 100, 0, 1_000), SessionSource.Options.keyOf(settings));
+        }
+    }
+
+    private record WaitingCall(String user, String version, long sinceMillis, Promise<Void> woken) {}
+
+    public ChatService(Node node, Context context, Options options, SessionSource gateway) {
+        this.vertx = context.owner();
+        this.clock = node.clock();
+        this.chat = new Chat(node.logs().chat().on(context), clock, options.maxRooms());
+        this.gateway = gateway;
+        this.sessions = new SessionReader(options.gatewayKey());
+        this.sent = node.telemetry().counter("chat.messages", "Texts of users that this process has confirmed");
+        this.failures =
+                node.telemetry().counter("chat.failures", "Calls that found the chat full or its cache unavailable");
+    }
+
+    /** Completes when users and rooms are loaded. */
+    public Future<Void> start() {
+        vertx.setPeriodic(WAKE_MILLIS, due -> wake());
+        return chat.start().onSuccess(loaded -> vertx.setPeriodic(CLEAN_MILLIS, due -> chat.clean()));
+    }
+
+    /** Registers the handlers of these calls. */
+    public void addTo(Operations operations) {
+        operations
+                .put("chatRooms", signedIn(reads, this::rooms))
+                .put("chatMessages", signedIn(reads, this::messages))
+                .put("createChatRoom", signedIn(writes, this::create))
+                .put("sendChatMessage", signedIn(writes, this::send))
+                .put("addChatMember", signedIn(writes, this::add))
+                .put("removeChatMember", signedIn(writes, this::remove));
+    }
+
+    private Future<JsonObject> rooms(String user, ApiRequest request) {
+        return chat.enter(user)
+                .compose(entered -> changeOf(user, request.text("version").orElse("")))
+                .map(changed -> JsonObject.of(
+                        "version",
+                        version(user),
+                        "rooms",
+                        new JsonArray(chat.roomsOf(user).stream()
+                                .map(ChatService::toJson)
+                                .toList())));
+    }
+
+    private Future<JsonObject> messages(String user, ApiRequest request) {
+        return chat.read(request.required("room"), user, request.whole("after", 0))
+                .map(found -> JsonObject.of(
+                        "messages",
+                        new JsonArray(found.stream().map(ChatMessage::toJson).toList())));
+    }
+
+    private Future<JsonObject> create(String user, ApiRequest request) {
+        return chat.create(UUID.randomUUID().toString(), field(request, "name"), user)
+                .map(ChatService::toJson);
+    }
+
+    private Future<JsonObject> send(String user, ApiRequest request) {
+        var text = new ChatMessage.Content(user, ChatMessage.Kind.TEXT, field(request, "id"), field(request, "text"));
+        return chat.send(request.required("room"), text)
+                .map(ChatMessage::toJson)
+                .onSuccess(stored -> sent.increment());
+    }
+
+    private Future<JsonObject> add(String user, ApiRequest request) {
+        return chat.add(request.required("room"), request.required("user"), user)
+                .map(ChatService::toJson);
+    }
+
+    private Future<JsonObject> remove(String user, ApiRequest request) {
+        return chat.remove(request.required("room"), request.required("user"), user)
+                .map(ChatService::toJson);
+    }
+
+    /** Completes when the rooms of a user have another version, or after {@link #WAIT_MILLIS}. */
+    private Future<Void> changeOf(String user, String version) {
+        return version.equals(version(user))
+                ? Future.future(woken -> waiting.add(new WaitingCall(user, version, clock.millis(), woken)))
+                : Future.succeededFuture();
+    }
+
+    private void wake() {
+        boolean changed = wokenAtChange != chat.changes();
+        wokenAtChange = chat.changes();
+        long now = clock.millis();
+        List<WaitingCall> all = waiting;
+        waiting = new ArrayList<>(all.size());
+        for (WaitingCall call : all) {
+            if (Math.abs(now - call.sinceMillis()) >= WAIT_MILLIS
+                    || (changed && !call.version().equals(version(call.user())))) {
+                call.woken().complete();
+            } else {
+                waiting.add(call);
+            }
+        }
+    }
+
+    /** A hash of the rooms and their sequences, which is the same in all processes. */
+    private String version(String user) {
+        long hash = 0;
+        for (RoomQueue queue : chat.roomsOf(user)) {
+            hash = hash * 1_000_003 + queue.room().id().hashCode() + queue.sequence();
+        }
+        return Long.toHexString(hash);
+    }
+
+    private Operations.Handler signedIn(
+            TokenBuckets<String> rates, BiFunction<String, ApiRequest, Future<JsonObject>> answer) {
+        return request -> {
+            if (calls >= MAX_CALLS) {
+                failures.increment();
+                throw Problem.of(ErrorCode.OVERLOADED).retryAfter(1);
+            }
+            calls++;
+            return followSessions()
+                    .compose(known -> {
+                        String user = BearerTokens.require(sessions, request.authorization(), clock.millis())
+                                .user();
+                        rates.admit(user, clock.nanos());
+                        return answer.apply(user, request);
+                    })
+                    .onComplete(answered -> calls--)
+                    .map(Reply::ok)
+                    .recover(failure ->
+                            Future.failedFuture(failure instanceof Problem ? failure : unavailable(failure)));
+        };
+    }
+
+    /** Begins with the first call, because the web group starts before the gateway and also runs without one. */
+    private Future<Void> followSessions() {
+        if (followingSessions == null) {
+            followingSessions = SessionFollower.start(vertx, gateway, sessions, clock);
+        }
+        return followingSessions;
+    }
+
+    private Problem unavailable(Throwable failure) {
+        failures.increment();
+        LOG.warn("a call of the chat failed: {}", failure.toString());
+        return Problem.of(ErrorCode.UNAVAILABLE, "The chat's cache did not answer. Retry the call")
+                .retryAfter(1);
+    }
+
+    /** The cache stores UTF-8, in which half a surrogate pair would come back as another text. */
+    private static String field(ApiRequest request, String name) {
+        String text = String.valueOf(Objects.requireNonNull(request.body()).get(name));
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+    }
+
+    private static JsonObject toJson(RoomQueue queue) {
+        Room room = queue.room();
+        return JsonObject.of(
+                "id",
+                room.id(),
+                "name",
+                room.name(),
+                "members",
+                new JsonArray(room.members()),
+                "sequence",
+                queue.sequence());
+    }
+}

@@ -1,0 +1,114 @@
+package dev.bourse.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.shared.access.Role;
+import dev.bourse.shared.cluster.Eventually;
+import dev.bourse.shared.cluster.TestNode;
+import dev.bourse.shared.config.Settings;
+import dev.bourse.shared.http.Origin;
+import dev.bourse.shared.http.SessionSource;
+import dev.bourse.shared.http.TestSessions;
+import dev.bourse.shared.time.Clock;
+import dev.bourse.web.proxy.Upstream;
+import dev.bourse.web.proxy.Upstreams;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** B7: the chat on two members of a real cluster. */
+class ChatIT {
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final TestSessions gateway = new TestSessions(Clock.SYSTEM);
+    private final WebGroup first = new WebGroup(new LocalGateway());
+    private final WebGroup second = new WebGroup(new LocalGateway());
+
+    @Test
+    void anyProcessServesAnyUserAndTheHistorySurvivesTheDeathOfOne() {
+        TestNode.TestCluster cluster = TestNode.cluster();
+        try (TestNode survivor = cluster.start("web");
+                TestNode victim = cluster.start("web")) {
+            TestNode.await(first.deploy(victim.node(), Settings.of(Map.of("web.port", "0"))));
+            TestNode.await(second.deploy(survivor.node(), Settings.of(Map.of("web.port", "0"))));
+            Eventually.equal(
+                    true,
+                    () -> survivor.node().hazelcast().getPartitionService().isClusterSafe());
+            String version = call(second, "bob", "GET", "", "").getString("version");
+            String room =
+                    "/" + call(first, "ann", "POST", "", "{\"name\":\"Rates\"}").getString("id");
+            call(first, "ann", "PUT", room + "/members/bob", "");
+            Eventually.equal(
+                    2,
+                    () -> call(second, "bob", "GET", "?version=" + version, "")
+                            .getJsonArray("rooms")
+                            .size());
+            for (int number = 3; number <= 12; number++) {
+                assertThat(send(first, room, number)).isEqualTo(number);
+            }
+
+            victim.kill();
+
+            assertThat(send(second, room, 12)).as("sent again").isEqualTo(12);
+            assertThat(send(second, room, 13)).isEqualTo(13);
+            TestNode.await(second.stop());
+            // A new server has only what the cache has kept.
+            TestNode.await(second.deploy(survivor.node(), Settings.of(Map.of("web.port", "0"))));
+            assertThat(call(second, "bob", "GET", room + "/messages", "").getJsonArray("messages"))
+                    .map(message -> ((JsonObject) message).getLong("sequence"))
+                    .isEqualTo(LongStream.rangeClosed(1, 13).boxed().toList());
+            assertThat(call(second, "eve", "GET", room + "/messages", "").getString("code"))
+                    .isEqualTo("unknown-room");
+            gateway.end("bob");
+            Eventually.equal(
+                    "not-authenticated",
+                    () -> call(second, "bob", "GET", "", "").getString("code", ""));
+        } finally {
+            TestNode.await(first.stop());
+            TestNode.await(second.stop());
+        }
+    }
+
+    private int send(WebGroup web, String room, int number) {
+        String message =
+                JsonObject.of("id", "m" + number, "text", "Über " + number).encode();
+        return call(web, "ann", "POST", room + "/messages", message).getInteger("sequence");
+    }
+
+    /** Repeats a call while the server asks for that, as clients do. */
+    private JsonObject call(WebGroup web, String user, String method, String path, String body) {
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + web.port() + "/v1/chat/rooms" + path))
+                .header("Authorization", "Bearer " + gateway.token(user, Role.TRADER, user))
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        AtomicReference<String> answer = new AtomicReference<>("");
+        Eventually.equal(false, () -> {
+            HttpResponse<String> response = http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                    .join();
+            answer.set(response.body());
+            return response.statusCode() == 503 || response.statusCode() == 429;
+        });
+        return new JsonObject(answer.get());
+    }
+
+    private final class LocalGateway implements Upstreams {
+        @Override
+        public Optional<Origin> origin(Upstream upstream) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<SessionSource> sessions() {
+            return Optional.of(gateway);
+        }
+    }
+}
