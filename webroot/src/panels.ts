@@ -101,6 +101,15 @@ export const PANELS: readonly PanelType[] = [
   },
 
   // Chat and news
+  { id: 'news', title: 'News', group: 'Desk', linked: true, load: () => import('./news/news-panel.ts') },
+  {
+    id: 'chat',
+    title: 'Chat',
+    group: 'Desk',
+    linked: true,
+    needs: 'trading',
+    load: () => import('./chat/chat-panel.ts'),
+  },
 
   // The running system
 

@@ -83,15 +83,20 @@ export interface NewsItem {
   readonly vendor: string;
   readonly id: string;
   readonly time: number;
+  readonly symbols: readonly string[];
   readonly headline: string;
   readonly summary?: string;
   readonly url?: string;
   readonly simulated: boolean;
 }
 
-/** Returns the news of an instrument, newest first. */
-export async function fetchNews(symbol: string, limit: number, abort: AbortSignal): Promise<readonly NewsItem[]> {
-  const path = pathOf('v1/analysis/news', { symbol, limit });
+/** Returns the news of an instrument or of all, newest first. */
+export async function fetchNews(
+  symbol: string | undefined,
+  limit: number,
+  abort: AbortSignal,
+): Promise<readonly NewsItem[]> {
+  const path = pathOf('v1/analysis/news', symbol === undefined ? { limit } : { symbol, limit });
   const { items } = await server.call<{ items: readonly NewsItem[] }>('GET', path, undefined, { signal: abort });
   return items.map((item) => ({ ...item, time: millis(item.time) }));
 }

@@ -1,4 +1,5 @@
 import { channelAt } from './channel.ts';
+import { Chat } from './chat.ts';
 import { systemClock, type Clock } from './clock.ts';
 import { EventStream, type EventStreamListener } from './event-stream.ts';
 import { followBooks, followEvents, followTrades } from './loops.ts';
@@ -24,6 +25,7 @@ import type {
   Trade,
 } from './types.ts';
 
+export type { ChatMessage, ChatRoom } from './chat.ts';
 export { BACKOFF, pauseBefore, systemClock, type Clock } from './clock.ts';
 export type { EventStream, EventStreamListener } from './event-stream.ts';
 export { LiveBook } from './live-book.ts';
@@ -67,6 +69,7 @@ export interface CallOptions {
 export class Bourse {
   /** Signs users in and out, for pages. */
   readonly session: Session;
+  readonly chat: Chat = new Chat(this);
   readonly preferences: Preferences = new Preferences(this);
   /** Processes, latency and queues. */
   readonly system: System = new System(this);

@@ -35,3 +35,9 @@ export function formatMillis(time: number): string {
   const millis = ((time % 1000) + 1000) % 1000;
   return `${formatClock(time)}.${String(millis).padStart(3, '0')}`;
 }
+
+/** `14:05` on the day of `now`, and `21 Nov` on other days. */
+export function formatRecent(time: number, now: number): string {
+  const isToday = formatDate(time) === formatDate(now);
+  return isToday ? formatClock(time).slice(0, 5) : new Date(time).toUTCString().slice(5, 11);
+}

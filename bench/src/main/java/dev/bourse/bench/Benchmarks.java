@@ -1,6 +1,7 @@
 package dev.bourse.bench;
 
 import dev.bourse.bench.analyse.AnalyseBench;
+import dev.bourse.bench.cluster.BrowsersBench;
 import dev.bourse.bench.cluster.ClusterBench;
 import dev.bourse.bench.cluster.EngineBench;
 import dev.bourse.bench.core.CoreBench;
@@ -37,6 +38,7 @@ public final class Benchmarks {
             case "pipeline" -> PipelineBench.main(rest);
             case "cache" -> CacheBench.main(rest);
             case "cluster" -> ClusterBench.main(rest);
+            case "browsers" -> BrowsersBench.main(rest);
             case "engines" -> EngineBench.main(rest);
             case "scale" -> ScaleBench.main(rest);
             case "match" -> MatchingBench.main(rest);
@@ -50,7 +52,7 @@ public final class Benchmarks {
             default -> {
                 System.err.println("bourse: bench: '" + arguments[0]
                         + "' is not a benchmark; allowed are pipeline, cache, cluster, engines, scale, match, core,"
-                        + " sequencer, gateway, reporting, history, analyse and jmh");
+                        + " sequencer, gateway, browsers, reporting, history, analyse and jmh");
                 System.exit(2);
             }
         }

@@ -1,9 +1,13 @@
 package dev.bourse.bench.cluster;
 
 import dev.bourse.classification.ClassificationApplication;
+import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataApplication;
+import dev.bourse.data.DataGroup;
+import dev.bourse.shared.launch.Application;
 import dev.bourse.shared.process.FreePorts;
 import dev.bourse.state.StateApplication;
+import dev.bourse.state.StateGroup;
 import dev.bourse.web.WebApplication;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,13 +43,43 @@ final class AnalysisProcesses implements AutoCloseable {
 
     /** @param rate ticks a second. The period of an instrument is in whole milliseconds, so the real rate can differ */
     void startTicks(long rate, int instruments) {
-        start(
-                "data",
-                DataApplication.class,
-                List.of(
-                        "--data.instruments=" + instruments,
-                        "--data.generator.period=" + Math.max(1, Math.round(1e3 * instruments / rate)) + "ms",
-                        "--data.generator.history=0s"));
+        start("data", DataApplication.class, ticks(rate, instruments));
+    }
+
+    /** Starts web, and one process for all other groups, which leaves more of a small machine to the browsers. */
+    static AnalysisProcesses startForBrowsers(List<String> web, long rate, int instruments) {
+        AnalysisProcesses processes = new AnalysisProcesses("1g");
+        try {
+            processes.start("web", WebApplication.class, web);
+            processes.start("state", BeforeWeb.class, ticks(rate, instruments));
+            return processes;
+        } catch (IllegalStateException notStarted) {
+            processes.close();
+            throw notStarted;
+        }
+    }
+
+    /** The groups before web in one process. */
+    static final class BeforeWeb {
+        private BeforeWeb() {}
+
+        static void main(String[] arguments) {
+            Application.main(arguments, new ClassificationGroup(), new StateGroup(), new DataGroup());
+        }
+    }
+
+    /** Waits until the state has applied a number of ticks. */
+    void awaitTicks(int ticks) {
+        while (applied() < ticks) {
+            Pause.millis(250);
+        }
+    }
+
+    private static List<String> ticks(long rate, int instruments) {
+        return List.of(
+                "--data.instruments=" + instruments,
+                "--data.generator.period=" + Math.max(1, Math.round(1e3 * instruments / rate)) + "ms",
+                "--data.generator.history=0s");
     }
 
     private void start(String name, Class<?> application, List<String> own) {

@@ -41,7 +41,7 @@ public final class ClusterBench {
         }
     }
 
-    private static String option(List<String> given, String name, String fallback) {
+    static String option(List<String> given, String name, String fallback) {
         int at = given.indexOf(name);
         return at < 0 ? fallback : given.get(at + 1);
     }

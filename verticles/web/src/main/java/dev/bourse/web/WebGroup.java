@@ -4,6 +4,7 @@ import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.launch.DedicatedVertx;
 import dev.bourse.shared.launch.Group;
+import dev.bourse.web.chat.ChatService;
 import dev.bourse.web.market.ConflatingBuffer;
 import dev.bourse.web.news.NewsService;
 import dev.bourse.web.observe.MarketObserver;
@@ -43,6 +44,7 @@ public final class WebGroup implements Group {
     public void check(Settings settings) {
         WebOptions.from(settings);
         NewsService.Options.from(settings);
+        ChatService.Options.from(settings);
     }
 
     @Override
@@ -58,7 +60,8 @@ public final class WebGroup implements Group {
                 node.telemetry().flow(),
                 node.logs().signals());
         NewsService news = new NewsService(node, NewsService.Options.from(settings));
-        WebServer server = new WebServer(node, options, localUpstreams, updates, news, observer::refresh);
+        WebServer server = new WebServer(
+                node, options, localUpstreams, updates, news, ChatService.Options.from(settings), observer::refresh);
         node.telemetry().health().ready("web", observer::readiness);
         return vertx.deployVerticle(server)
                 .compose(deployed -> node.vertx().deployVerticle(observer))

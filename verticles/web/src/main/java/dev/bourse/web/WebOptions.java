@@ -5,7 +5,6 @@ import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.http.Origin;
 import dev.bourse.shared.http.TrustedProxies;
 import dev.bourse.web.bridge.Bridge;
-import dev.bourse.web.chat.ChatService;
 import dev.bourse.web.observe.OwnerQueries;
 import dev.bourse.web.proxy.Upstream;
 import java.time.Duration;
@@ -28,7 +27,6 @@ import java.util.Optional;
  * @param clientTimeout {@code web.silence}: time after which a browser that does not acknowledge a frame is
  *     disconnected
  * @param queries {@code web.query-timeout}, {@code web.max-queries}: limits of queries to owners of states and signals
- * @param chat limits of the chat
  */
 public record WebOptions(
         HostPort address,
@@ -38,8 +36,7 @@ public record WebOptions(
         Bridge.Limits sockets,
         Intervals intervals,
         Duration clientTimeout,
-        OwnerQueries.Limits queries,
-        ChatService.Options chat) {
+        OwnerQueries.Limits queries) {
 
     /**
      * The shortest times between two updates.
@@ -72,8 +69,7 @@ public record WebOptions(
                 millis(settings, "web.silence", 30_000, 1_000, 600_000),
                 new OwnerQueries.Limits(
                         millis(settings, "web.query-timeout", 2_000, 100, 60_000),
-                        settings.integer("web.max-queries", 256, 1, 100_000)),
-                ChatService.Options.from(settings));
+                        settings.integer("web.max-queries", 256, 1, 100_000)));
     }
 
     private static Map<Upstream, Origin> upstreams(Settings settings) {

@@ -66,6 +66,7 @@ public final class WebServer extends VerticleBase {
     private final SortedRowsCache sortedRowsCache;
     private final Charts charts;
     private final NewsService news;
+    private final ChatService.Options chatOptions;
     private final BrowserClients clients;
     private final AnalysisStream stream;
     private volatile int port;
@@ -80,12 +81,14 @@ public final class WebServer extends VerticleBase {
             Upstreams localUpstreams,
             ConflatingBuffer updates,
             NewsService news,
+            ChatService.Options chatOptions,
             Runnable onInstrumentsAdded) {
         this.node = node;
         this.options = options;
         this.upstreams = localUpstreams.except(options.upstreams());
         this.updates = updates;
         this.news = news;
+        this.chatOptions = chatOptions;
         this.onInstrumentsAdded = onInstrumentsAdded;
         this.sortedRowsCache =
                 new SortedRowsCache(market, options.intervals().order().toMillis());
@@ -130,7 +133,7 @@ public final class WebServer extends VerticleBase {
                 CHART_CHECK_MILLIS,
                 timer -> charts.due(node.clock().millis()).forEach(request -> refresh(request, owners, history)));
         news.onItem(item -> stream.sendNews(item.symbols(), item.toJson()));
-        ChatService chat = new ChatService(node, context, options.chat(), sessions());
+        ChatService chat = new ChatService(node, context, chatOptions, sessions());
         return Future.all(news.start(context), chat.start())
                 .compose(
                         loaded -> vertx.executeBlocking(() -> StaticFileHandler.load(WebServer.class.getClassLoader())))
@@ -140,9 +143,7 @@ public final class WebServer extends VerticleBase {
     private SessionSource sessions() {
         return upstreams
                 .sessions()
-                .orElseGet(() -> new SessionSource.Options(
-                                upstreams.origin(Upstream.GATEWAY),
-                                options.chat().gatewayKey())
+                .orElseGet(() -> new SessionSource.Options(upstreams.origin(Upstream.GATEWAY), chatOptions.gatewayKey())
                         .source(vertx));
     }
 

@@ -2,8 +2,6 @@ package dev.bourse.web.market;
 
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.StateField;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +20,13 @@ public record MarketSummary(
         Optional<Mover> best,
         Optional<Mover> worst) {
 
-    /** The instrument {@link Instrument#INDEX}, with its level in 1/100. */
+    private static final long AT_OPEN = 100_000;
+
+    /** The formula of {@link Instrument#INDEX} with the newest prices, in 1/100. That topic has a value a minute. */
     public record Index(long level) {
         /** The index is 1000 when all instruments are at their open. */
         public long change() {
-            return basisPoints(level - 100_000);
+            return basisPoints(level - AT_OPEN);
         }
     }
 
@@ -36,6 +36,8 @@ public record MarketSummary(
     /** Reads all rows. */
     public static MarketSummary of(MarketView market) {
         int instruments = 0;
+        int priced = 0;
+        long returns = 0;
         int advancing = 0;
         int declining = 0;
         @Nullable Mover best = null;
@@ -48,10 +50,13 @@ public record MarketSummary(
             instruments++;
             long open = market.value(slot, RowColumn.OPEN);
             long last = market.value(slot, RowColumn.LAST);
-            if (open != StateField.ABSENT && last != StateField.ABSENT) {
+            if (open != StateField.ABSENT && open > 0 && last != StateField.ABSENT) {
                 advancing += last > open ? 1 : 0;
                 declining += last < open ? 1 : 0;
-                long change = basisPoints(Sort.CHANGE.key(market, slot));
+                long tenths = Sort.CHANGE.key(market, slot);
+                priced++;
+                returns += tenths;
+                long change = basisPoints(tenths);
                 best = best == null || change > best.change() ? new Mover(symbol, change) : best;
                 worst = worst == null || change < worst.change() ? new Mover(symbol, change) : worst;
             }
@@ -60,17 +65,9 @@ public record MarketSummary(
                 instruments,
                 advancing,
                 declining,
-                index(market),
+                priced == 0 ? Optional.empty() : Optional.of(new Index(AT_OPEN + returns / priced)),
                 Optional.ofNullable(best),
                 Optional.ofNullable(worst));
-    }
-
-    private static Optional<Index> index(MarketView market) {
-        int slot = market.instruments().slot(Instrument.INDEX);
-        BigDecimal level = slot < 0 ? null : market.decimal(slot, RowColumn.LAST);
-        return Optional.ofNullable(level)
-                .map(known -> known.setScale(2, RoundingMode.HALF_EVEN).unscaledValue())
-                .map(hundredths -> new Index(hundredths.longValue()));
     }
 
     private static long basisPoints(long tenths) {

@@ -255,6 +255,7 @@ class BrowserClientsTest extends ClientsFixture {
         tickAt(1_000);
         assertThat(sink(client).take()).hasSize(2).last().asString().endsWith("""
             "summary":{"tradesPerSecond":30,"instruments":5000,"advancing":2,"declining":1,\
+            "index":{"level":100253,"change":25},\
             "best":{"symbol":"S00000","change":125},"worst":{"symbol":"S00001","change":-50}}}\
             """);
     }

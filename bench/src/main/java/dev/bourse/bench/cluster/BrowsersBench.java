@@ -1,0 +1,118 @@
+package dev.bourse.bench.cluster;
+
+import static dev.bourse.bench.cluster.ClusterBench.option;
+
+import dev.bourse.bench.process.ChildJvm;
+import dev.bourse.shared.process.FreePorts;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.LongSupplier;
+
+/**
+ * Many browsers with different views on one web process, and then on a {@link BareBridge}. A second process generates
+ * and analyses the ticks. Each browser shows 40 rows of its own, a chart, the signals and the summary.
+ *
+ * <p>{@code ./bourse bench browsers [--browsers 5000] [--charts 100] [--rate 10000] [--warm-up 30] [--seconds 20]}
+ */
+public final class BrowsersBench {
+    private static final int INSTRUMENTS = 5_000;
+    private static final int ROWS = 40;
+    private static final List<String> SORTS = List.of("symbol", "last", "change", "volume");
+
+    private final int browsers;
+    private final int charts;
+    private final int rate;
+    private final int warmUp;
+    private final int seconds;
+
+    private BrowsersBench(List<String> given) {
+        browsers = Integer.parseInt(option(given, "--browsers", "5000"));
+        charts = Integer.parseInt(option(given, "--charts", "100"));
+        rate = Integer.parseInt(option(given, "--rate", "10000"));
+        warmUp = Integer.parseInt(option(given, "--warm-up", "30"));
+        seconds = Integer.parseInt(option(given, "--seconds", "20"));
+    }
+
+    /** Runs the benchmark. */
+    public static void main(String[] arguments) throws IOException {
+        BrowsersBench bench = new BrowsersBench(List.of(arguments));
+        System.out.println("server        browsers  frames/s  bytes  cores  cpu us   newest row: p50 ms  p99 ms");
+        long web = bench.web();
+        long bare = bench.bareBridge();
+        System.out.printf(Locale.ROOT, "age of the newest row at p99, web less bare bridge: %+d ms%n", web - bare);
+    }
+
+    private long web() throws IOException {
+        int port = FreePorts.tcp();
+        List<String> settings = List.of("--web.port=" + port, "--web.max-sockets=" + browsers);
+        try (AnalysisProcesses processes = AnalysisProcesses.startForBrowsers(settings, rate, INSTRUMENTS);
+                SimulatedBrowsers load = new SimulatedBrowsers(port)) {
+            processes.awaitTicks(INSTRUMENTS);
+            JsonArray charted = instruments(port);
+            for (int number = 0; number < browsers; number++) {
+                load.open(view(
+                        number, charted.getJsonObject(number % charted.size()).getString("symbol")));
+            }
+            load.run(warmUp);
+            return measure("web", load, seconds, processes.group("web")::cpuNanos);
+        }
+    }
+
+    /** Takes less time, because it has little code to compile. */
+    private long bareBridge() throws IOException {
+        try (ChildJvm bridge = ChildJvm.start("1g", BareBridge.class);
+                SimulatedBrowsers load = new SimulatedBrowsers(Integer.parseInt(bridge.await("port")))) {
+            bridge.discardOutput();
+            for (int number = 0; number < browsers; number++) {
+                load.listen(BareBridge.ADDRESS);
+            }
+            bridge.send("publish");
+            load.run(warmUp / 3);
+            return measure("bare bridge", load, Math.ceilDiv(seconds, 2), bridge::cpuNanos);
+        }
+    }
+
+    private JsonArray instruments(int port) throws IOException {
+        URI list = URI.create("http://127.0.0.1:" + port + "/v1/analysis/instruments?limit=" + charts);
+        try (InputStream answer = list.toURL().openStream()) {
+            return new JsonObject(new String(answer.readAllBytes(), StandardCharsets.UTF_8))
+                    .getJsonArray("instruments");
+        }
+    }
+
+    private static JsonObject view(int number, String charted) {
+        JsonObject window = JsonObject.of("id", 1, "limit", ROWS)
+                .put("sort", SORTS.get(number % SORTS.size()))
+                .put("offset", number * 37 % (INSTRUMENTS - ROWS + 1));
+        JsonObject chart = JsonObject.of("id", 2, "symbol", charted, "period", "1m");
+        return JsonObject.of(
+                "windows", JsonArray.of(window), "charts", JsonArray.of(chart), "signals", true, "summary", true);
+    }
+
+    /** Prints a line of the table, and returns the age at p99. */
+    private long measure(String server, SimulatedBrowsers load, int duration, LongSupplier cpuNanos)
+            throws IOException {
+        long before = cpuNanos.getAsLong();
+        SimulatedBrowsers.Received received = load.run(duration);
+        double cpu = (double) (cpuNanos.getAsLong() - before);
+        long p99 = received.ages().getValueAtPercentile(99);
+        System.out.printf(
+                Locale.ROOT,
+                "%-12s %,9d %9.2f %6d %6.2f %7.1f %20d %7d%n",
+                server,
+                browsers,
+                (double) received.frames() / browsers / duration,
+                received.bytes() / received.frames(),
+                cpu / 1e9 / duration,
+                cpu / 1e3 / received.frames(),
+                received.ages().getValueAtPercentile(50),
+                p99);
+        return p99;
+    }
+}
