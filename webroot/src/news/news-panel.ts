@@ -11,7 +11,7 @@ import type { Panel } from '../workspace/panel.ts';
 import './news.css';
 
 const LIMIT = 50;
-const PAUSE = 3_000;
+const PAUSE = 2_000;
 
 /** The newest items of all instruments or of the selected one. A click on a symbol selects it. */
 export function mount(panel: Panel): void {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.vertx.core.json.JsonObject;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -14,7 +15,6 @@ import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -53,7 +53,7 @@ final class SimulatedBrowsers implements AutoCloseable {
     record Received(long frames, long bytes, Histogram ages) {}
 
     SimulatedBrowsers(int port) throws IOException {
-        server = new InetSocketAddress("127.0.0.1", port);
+        server = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 
     /** Adds a browser that sends a view and acknowledges frames. */
@@ -110,7 +110,7 @@ final class SimulatedBrowsers implements AutoCloseable {
     /** Never waits in the selector: on loopback, the server would pay for waking this thread with each frame. */
     private void poll() throws IOException {
         if (selector.selectNow() < 100) {
-            LockSupport.parkNanos(1_000_000);
+            Pause.millis(1);
         }
         for (SelectionKey key : selector.selectedKeys()) {
             ((Tab) key.attachment()).read();

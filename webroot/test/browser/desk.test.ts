@@ -1,0 +1,86 @@
+import { describe, it } from 'node:test';
+import { clipped, expect, NARROW, newStock, newTrader, open, picture, violations } from './harness/index.ts';
+import { SERVER } from './harness/system.ts';
+
+describe('the chat', () => {
+  it('lets a desk talk in a private room by keyboard, and loses nothing while disconnected', async () => {
+    const [ann, bob] = await Promise.all([newTrader(), newTrader()]);
+    await bob.api.chat.rooms();
+    const { page, network } = await open({ path: '?panel=chat', user: ann, viewport: NARROW });
+    const type = async (label: string, text: string): Promise<void> => {
+      const input = page.getByRole('textbox', { name: label, exact: true });
+      await input.fill(text);
+      await input.press('Enter');
+    };
+    const messages = page.getByTestId('chat-message');
+
+    await page.getByRole('button', { name: 'New room' }).press('Enter');
+    await type('Name', 'Equities');
+    await page.getByRole('button', { name: 'Members' }).press('Enter');
+    await type('User name', 'nobody-at-all');
+    await expect(page.getByRole('dialog')).toContainText('No user named nobody-at-all');
+    await type('User name', bob.name);
+    await expect(page.getByRole('button', { name: `Remove ${bob.name}` })).toBeVisible();
+    await picture(page, 'chat-members');
+    await page.keyboard.press('Escape');
+    await type('Message', '<b>Watch</b> $BANK01.');
+    await expect(messages.last()).toContainText('<b>Watch</b> BANK01.');
+
+    const room = await page.getByRole('combobox', { name: 'Room' }).inputValue();
+    network.disconnect(/chat/);
+    await bob.api.chat.send(room, 'I am buying');
+    await type('Message', 'Still there?');
+    await expect(page.locator('[data-status=disconnected]')).toBeVisible();
+    await expect(page.getByRole('log')).toContainText('Not confirmed');
+    await picture(page, 'chat');
+    network.restore();
+    await page.getByRole('button', { name: 'Send again' }).press('Enter');
+    await expect(messages).toHaveText([/created the room/, /added/, /Watch/, /I am buying/, /Still there/]);
+    expect([...(await violations(page)), ...(await clipped(page))]).toEqual([]);
+
+    await messages.getByRole('button', { name: 'BANK01' }).press('Enter');
+    await expect(page).toHaveURL(/#BANK01/);
+    await ann.api.chat.remove(room, ann.name);
+    await expect(page.getByRole('combobox', { name: 'Room' })).toHaveValue('floor');
+  });
+});
+
+describe('the news', () => {
+  it('shows the items of an instrument as plain text, and holds them under the pointer', async () => {
+    const { symbol } = await newStock();
+    const { page, network } = await open({ path: `?panel=news#${symbol}`, viewport: NARROW });
+    const items = page.getByTestId('news-item');
+
+    network.freeze(/analysis\/news/);
+    await page.getByRole('radio', { name: symbol }).press('Enter');
+    await expect(page.getByText('Loading')).toBeVisible();
+    network.restore();
+    await expect(page.getByText(`No news about ${symbol}`)).toBeVisible();
+
+    await sendNews(symbol, '<b>Up</b>');
+    await expect(items).toHaveText([/<b>Up<\/b>/]);
+    await items.hover();
+    await sendNews(symbol, 'Down again');
+    await expect(page.getByTestId('waiting')).toHaveText('1 new');
+    await expect(items).toHaveCount(1);
+    await page.mouse.move(0, 0);
+    await expect(items).toHaveText([/Down again/, /Up/]);
+
+    await page.getByRole('radio', { name: 'All' }).press('Enter');
+    await expect(items.first()).toBeVisible();
+    await picture(page, 'news');
+    expect([...(await violations(page)), ...(await clipped(page))]).toEqual([]);
+    network.disconnect();
+    await expect(page.locator('[data-status=disconnected]')).toBeVisible();
+  });
+});
+
+/** Sends an item as the vendor in `bourse.properties`. */
+async function sendNews(symbol: string, headline: string): Promise<void> {
+  const response = await fetch(new URL('v1/analysis/news', SERVER), {
+    method: 'POST',
+    headers: { authorization: 'Bearer test-vendor', 'content-type': 'application/json' },
+    body: JSON.stringify({ id: crypto.randomUUID(), time: Date.now() * 1_000, symbols: [symbol], headline }),
+  });
+  expect(response.status).toBe(200);
+}
