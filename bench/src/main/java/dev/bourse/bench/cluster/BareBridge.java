@@ -1,5 +1,6 @@
 package dev.bourse.bench.cluster;
 
+import dev.bourse.shared.time.Clock;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonArray;
@@ -38,7 +39,7 @@ public final class BareBridge {
         System.out.println("port " + port);
         if (System.in.read() >= 0) {
             vertx.setPeriodic(100, due -> {
-                JsonArray row = JsonArray.of(1, System.currentTimeMillis(), FILLER);
+                JsonArray row = JsonArray.of(1, Clock.SYSTEM.millis(), FILLER);
                 vertx.eventBus().publish(ADDRESS, JsonObject.of("rows", JsonArray.of(row)));
             });
         }

@@ -2,6 +2,7 @@ package dev.bourse.bench.cluster;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.bourse.shared.time.Clock;
 import io.vertx.core.json.JsonObject;
 import java.io.EOFException;
 import java.io.IOException;
@@ -136,7 +137,7 @@ final class SimulatedBrowsers implements AutoCloseable {
             int time = frame.indexOf(',', row) + 1;
             newest = Math.max(newest, Long.parseLong(frame, time, frame.indexOf(',', time), 10));
         }
-        ages.recordValue(Math.max(0, System.currentTimeMillis() - newest));
+        ages.recordValue(Math.max(0, Clock.SYSTEM.millis() - newest));
     }
 
     private final class Tab {

@@ -77,6 +77,7 @@ final class Packages {
             "marketdata.socket",
             "web",
             "web.bridge",
+            "web.chat",
             "web.news",
             "web.observe",
             "web.proxy",
@@ -137,6 +138,7 @@ final class Packages {
         "dev.bourse.data.file.Prefetcher",
         // The main thread of a benchmark.
         "dev.bourse.bench.pipeline.PipelineRun",
+        "dev.bourse.bench.cluster.BareBridge",
         "dev.bourse.bench.cluster.Pause",
         "dev.bourse.bench.reporting.ReportingBench",
         "dev.bourse.bench.gateway.MeasuredServer",
