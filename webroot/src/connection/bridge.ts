@@ -6,6 +6,8 @@ import type { Failure, OpenSocket, Socket, SocketEvents } from './socket.ts';
 
 /** Without iframe and JSONP, which need inline scripts. */
 const TRANSPORTS = ['websocket', 'xhr-streaming', 'xhr-polling'];
+/** The `readyState` of WebSocket and of SockJS. */
+const OPEN = 1;
 
 /** A message of the event bus bridge. */
 interface Envelope {
@@ -32,7 +34,7 @@ function bridgeAt(url: string): OpenSocket {
   let attempts = 0;
   let hasWebSockets = false;
   return (events) => {
-    if (hasWebSockets || attempts++ % 2 === 0) {
+    if (hasWebSockets || ('WebSocket' in globalThis && attempts++ % 2 === 0)) {
       const socket = new WebSocket(`${url.replace(/^http/, 'ws')}/websocket`);
       socket.addEventListener('open', () => (hasWebSockets = true));
       return bridgeOver(Promise.resolve(socket), events);
@@ -51,7 +53,7 @@ function bridgeOver(connecting: Promise<WebSocket>, events: SocketEvents): Socke
   let socket: WebSocket | undefined;
 
   const write = (message: object): void => {
-    if (socket?.readyState === WebSocket.OPEN) {
+    if (socket?.readyState === OPEN) {
       socket.send(JSON.stringify(message));
     }
   };
