@@ -5,6 +5,7 @@ import { readdirSync } from 'node:fs';
 import { after, afterEach, it } from 'node:test';
 import { closeBrowser, closePages, pictureAll } from './browser.ts';
 import { CHROMIUM, NO_CHROMIUM } from './chromium.ts';
+import { SERVER } from './system.ts';
 
 const all = readdirSync('test/browser').flatMap((file) => /^(.*)\.test\.ts$/.exec(file)?.[1] ?? []);
 const chosen = process.argv.length > 2 ? process.argv.slice(2) : all;
@@ -27,6 +28,7 @@ after(closeBrowser);
 if (CHROMIUM === undefined) {
   it('the page in Chromium', { skip: NO_CHROMIUM });
 } else {
+  await fetch(SERVER).catch(() => assert.fail(`no Bourse answers at ${SERVER}: see test/browser/README.md`));
   // One module imports all files, so that no test begins before the last one is known.
   const imports = chosen.map((name) => `import ${JSON.stringify(new URL(`../${name}.test.js`, import.meta.url))};`);
   await import(`data:text/javascript,${encodeURIComponent(imports.join(''))}`);
