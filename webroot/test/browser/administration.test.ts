@@ -38,7 +38,7 @@ describe('an operator', () => {
     await panel.getByRole('row', { name: trader.name }).press('Enter');
     await expect(part(panel, 'Balances')).toContainText('100,000.00');
     await act(part(panel, 'Risk limits'), 'Edit', { maxOpenOrders: '7' });
-    await expect(part(panel, 'Risk limits')).toContainText('Open orders7');
+    await expect(part(panel, 'Risk limits')).toContainText(/Open orders\s*7/);
     await act(panel, 'Revoke');
     await act(panel, 'Engage kill switch');
     expect(await trader.api.call('GET', '/v1/account')).toMatchObject({ killed: true });
@@ -93,7 +93,7 @@ describe('an operator', () => {
     await expect(row).toContainText('54321 → default');
   });
 
-  it('halts and resumes the market, and adds a holiday', async (test) => {
+  it('halts and resumes the market', async (test) => {
     const { api } = await operator();
     const { page, panel } = await openPanel('day');
     test.after(() => api.call('PUT', '/v1/market', { halted: false }).catch(() => undefined));
@@ -103,10 +103,9 @@ describe('an operator', () => {
     await act(panel, 'Resume market');
     await expect(page.getByTestId('market-phase')).toHaveText('Continuous');
 
-    const day = panel.getByRole('row').filter({ hasNotText: 'Closed' }).nth(5);
-    const date = await day.getByRole('cell').first().innerText();
-    await act(panel, 'Add holiday', { date, reason: 'maintenance' });
-    await expect(panel.locator(`[data-key="${date}"]`)).toContainText('Closed');
+    await expect(panel.locator('.toolbar').getByRole('button', { name: /now|Extend|holiday/ })).toHaveText([
+      'Close now',
+    ]);
     await expectUsable(page, '[data-panel=day]');
   });
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
 import { documentedSettings, withValues } from '../../src/admin/configuration/settings.ts';
-import { scheduleOf } from '../../src/admin/day/schedule.ts';
+import { possibleOverrides, scheduleOf } from '../../src/admin/day/schedule.ts';
 import { editedLimits } from '../../src/console/values.ts';
 import { countries, fromBase64, readDocument } from '../../src/registration/documents.ts';
 
@@ -36,6 +36,11 @@ describe('the list of settings', () => {
 });
 
 describe('the schedule of the coming days', () => {
+  it('of a closed market with trading hours can be opened early, or get a holiday', () => {
+    const days = [{ date: '2026-12-24', phases: [{ phase: 'continuous', time: 1 }] }];
+    assert.deepEqual(possibleOverrides({ calendar: 'own', phase: 'closed', days }), ['open', 'holiday']);
+  });
+
   it('dates an opening on the evening before, and stays closed on a holiday', () => {
     const at = (phase: string, time: string) => ({ phase, time: Date.parse(time) * 1_000 });
     const days = [

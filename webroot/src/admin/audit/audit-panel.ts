@@ -41,7 +41,7 @@ const COLUMNS: readonly Column<Entry>[] = [
   { title: 'User', text: ({ user }) => user },
   { title: 'Call', text: ({ call }) => call },
   badgeColumn('Outcome', ({ status }) => (status === undefined ? 'unknown' : status < 400 ? 'done' : 'failed')),
-  { title: 'Parameters', text: ({ parameters }) => fieldsText(parameters) },
+  { title: 'Parameters', text: ({ parameters }) => fieldsText(parameters), wrap: true },
 ];
 
 /** The audit log, newest first, and the check of its chain of hashes. */

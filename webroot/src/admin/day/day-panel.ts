@@ -6,20 +6,27 @@ import { OFTEN, RemoteTable } from '../../console/loading.ts';
 import { badge } from '../../console/parts.ts';
 import { timeText } from '../../console/values.ts';
 import type { Panel } from '../../workspace/panel.ts';
-import { scheduleOf, type Calendar, type ScheduledDay } from './schedule.ts';
+import { possibleOverrides, scheduleOf, type Calendar, type ScheduledDay } from './schedule.ts';
 
 const WEEKDAY = new Intl.DateTimeFormat('en', { weekday: 'long', timeZone: 'UTC' });
 
-const OVERRIDES: readonly Form[] = [
-  override('open', 'Open now', 'Matching starts now.'),
-  { ...override('close', 'Close now', 'The market closes for the rest of the day.'), danger: true },
-  override('extend', 'Extend', 'The market closes later today.', { name: 'minutes', label: 'Minutes', value: '30' }),
-  override('holiday', 'Add holiday', 'The market stays closed on one of the coming 30 days.', {
+const OVERRIDES = {
+  open: override('open', 'Open now', 'Matching starts now.'),
+  close: {
+    ...override('close', 'Close now', 'The market closes until its next opening, or until you open it.'),
+    danger: true,
+  },
+  extend: override('extend', 'Extend', 'The market closes later today.', {
+    name: 'minutes',
+    label: 'Minutes',
+    value: '30',
+  }),
+  holiday: override('holiday', 'Add holiday', 'The market stays closed on one of the coming 30 days.', {
     name: 'date',
     label: 'Date',
     type: 'date',
   }),
-];
+};
 
 /** The phase of the whole market, the coming days, and their exceptions. */
 export function mount(panel: Panel): void {
@@ -41,9 +48,10 @@ export function mount(panel: Panel): void {
           get<Calendar>('/v1/calendar'),
           get<{ halted: boolean }>('/v1/market'),
         ]);
+        const overrides = possibleOverrides(calendar).map((action) => OVERRIDES[action]);
         tools = html`<span data-testid="market-phase">${badge(halted ? 'halted' : calendar.phase)}</span>
           <span class="quiet">Calendar: ${calendar.calendar}</span>
-          ${ifOperator([haltForm(halted), ...OVERRIDES].map((form) => formButton(form)))}`;
+          ${ifOperator([haltForm(halted), ...overrides].map((form) => formButton(form)))}`;
         return { rows: scheduleOf(calendar) };
       },
     });

@@ -28,3 +28,15 @@ export function scheduleOf(calendar: Calendar): readonly ScheduledDay[] {
     return { ...day, schedule: changes.join(' · ') || wordText(lasting) };
   });
 }
+
+/** A market that trades around the clock has no close to move, and no opening to leave out. */
+export function possibleOverrides({ phase, days }: Calendar): readonly ('open' | 'close' | 'extend' | 'holiday')[] {
+  const hasHours = days.some(({ phases }) => phases.length > 0);
+  const isPossible = {
+    open: phase !== 'continuous',
+    close: phase !== 'closed',
+    extend: hasHours && phase !== 'closed',
+    holiday: hasHours,
+  };
+  return (['open', 'close', 'extend', 'holiday'] as const).filter((action) => isPossible[action]);
+}

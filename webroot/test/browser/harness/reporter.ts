@@ -2,9 +2,15 @@ import { basename } from 'node:path';
 import type { TestEvent } from 'node:test/reporters';
 import { stripVTControlCharacters } from 'node:util';
 
-/** Writes a line of JSON for each test, and for each suite that fails by itself. The Java build reads them. */
+/** Writes a line of JSON for each test and for each suite that fails by itself, then `end`. The Java build reads them. */
 export default async function* results(events: AsyncIterable<TestEvent>): AsyncGenerator<string> {
+  const names: string[] = [];
   for await (const { type, data } of events) {
+    if (type === 'test:start') {
+      names.splice(data.nesting, Infinity, data.name);
+    } else if (type === 'test:plan' && data.nesting === 0) {
+      yield 'end\n';
+    }
     if (type !== 'test:pass' && type !== 'test:fail') {
       continue;
     }
@@ -12,7 +18,8 @@ export default async function* results(events: AsyncIterable<TestEvent>): AsyncG
     if (data.details.type !== 'suite' || (error !== undefined && error.failureType !== 'subtestsFailed')) {
       const failure = error && stripVTControlCharacters((error.cause as Error | undefined)?.stack ?? error.message);
       const file = basename(data.file ?? '').replace(/\..*/, '');
-      yield `${JSON.stringify({ file, name: data.name, skipped: data.skip ? String(data.skip) : undefined, failure })}\n`;
+      const name = [`${file}:`, ...names.slice(0, data.nesting + 1)].join(' ');
+      yield `${JSON.stringify({ file, name, skipped: data.skip ? String(data.skip) : undefined, failure })}\n`;
     }
   }
 }

@@ -31,5 +31,9 @@ if (CHROMIUM === undefined) {
   await fetch(SERVER).catch(() => assert.fail(`no Bourse answers at ${SERVER}: see test/browser/README.md`));
   // One module imports all files, so that no test begins before the last one is known.
   const imports = chosen.map((name) => `import ${JSON.stringify(new URL(`../${name}.test.js`, import.meta.url))};`);
-  await import(`data:text/javascript,${encodeURIComponent(imports.join(''))}`);
+  await import(`data:text/javascript,${encodeURIComponent(imports.join(''))}`).catch((error) => {
+    // Otherwise the files before the broken one would run and pass.
+    console.error(error);
+    process.exit(1);
+  });
 }

@@ -46,7 +46,7 @@ class LiveMarketIT {
 
     @TestFactory
     Stream<DynamicTest> thePageWorksInChromium() throws Exception {
-        return BrowserSuite.run(address(), gatewayFolder().resolve("operator-password"));
+        return new BrowserSuite(address(), gatewayFolder().resolve("operator-password")).run();
     }
 
     @Test

@@ -1,0 +1,19 @@
+import { describe, it } from 'node:test';
+import { expect, open } from './harness/index.ts';
+
+describe('the first thing to try in the README', () => {
+  it('works on the whole page: a demo account, a stock, and a trade with the simulated market', async () => {
+    const { page } = await open();
+    const ticket = page.locator('[data-panel=ticket]');
+
+    await page.getByTestId('try-out').click();
+    await page.getByTestId('market-row').filter({ hasText: 'AERO02' }).click();
+    await ticket.locator('[name=kind]').selectOption('market');
+    await ticket.locator('[name=quantity]').fill('5');
+    await page.getByTestId('review').click();
+    await page.getByTestId('confirm-send').click();
+    await page.getByRole('tab', { name: 'Positions' }).click();
+
+    await expect(page.locator('[data-panel=positions]')).toContainText('AERO02');
+  });
+});
