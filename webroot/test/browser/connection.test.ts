@@ -10,12 +10,13 @@ describe('the connection', () => {
 
     network.disconnect();
     await expect(page.getByTestId('connection')).toContainText('Lost');
-    await expect(page.getByTestId('banner')).toContainText('Trying again');
+    await expect(page.getByTestId('banner')).toContainText(/closed|does not answer/);
+    await expect(page.getByText(/(Trying|Connecting) again/)).toBeVisible();
     await expect(page.getByTestId('market-row').first()).toBeVisible();
     const last = await page.getByTestId('market-row').allTextContents();
 
     network.restore();
-    await expect(page.getByTestId('banner')).toBeHidden();
+    await expect(page.getByTestId('banner')).toBeEmpty();
     await expect.poll(() => page.getByTestId('market-row').allTextContents()).not.toEqual(last);
   });
 
@@ -27,9 +28,14 @@ describe('the connection', () => {
     await page.clock.pauseAt(Date.now() + 600_000);
     network.restore();
 
-    const attempt = page.waitForRequest(/eventbus/);
-    await page.getByTestId('retry').dispatchEvent('click');
-    await attempt;
+    await expect
+      .poll(async () => {
+        await page
+          .getByTestId('retry')
+          .evaluateAll((buttons) => buttons.forEach((button) => (button as HTMLElement).click()));
+        return page.getByTestId('connection').innerText();
+      })
+      .not.toBe('Lost');
   });
 
   it('connects as a new client after a lost frame', async () => {
@@ -61,8 +67,8 @@ describe('the connection', () => {
     await untilConnected(page);
   });
 
-  it('works without WebSockets', async () => {
-    const { network } = await openLive({ prepare: ({ page }) => page.addInitScript('delete window.WebSocket') });
+  it('works behind a proxy that blocks WebSockets', async () => {
+    const { network } = await openLive({ prepare: ({ network }) => network.disconnect(/websocket$|stream$/) });
 
     expect(network.sent).toEqual([]);
   });
@@ -76,5 +82,5 @@ async function openLive(options: PageOptions = {}): Promise<Opened> {
 }
 
 async function untilConnected(page: Page): Promise<void> {
-  await expect(page.getByTestId('connection')).toHaveText(/Live|Recovered|Reconnected/);
+  await expect(page.getByTestId('connection')).toHaveText(/Live|Recovered/);
 }

@@ -3,6 +3,7 @@ package dev.bourse.standalone.participants;
 import dev.bourse.exchange.ExchangeGroup;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.shared.access.Role;
+import dev.bourse.shared.bus.Retry;
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.config.CalendarOptions;
 import dev.bourse.shared.config.Settings;
@@ -17,11 +18,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +39,8 @@ public final class ParticipantsGroup implements Group {
     private static final Logger LOG = LoggerFactory.getLogger(ParticipantsGroup.class);
     private static final List<Strategy> OF_A_SECTOR =
             List.of(Strategy.MARKET_MAKER, Strategy.TREND_FOLLOWER, Strategy.NOISE, Strategy.NOISE);
+
+    private static final Retry SETUP = new Retry(Duration.ofSeconds(1), Duration.ofSeconds(1), 5);
 
     private final GatewayGroup gateway;
     private volatile @Nullable Context context;
@@ -151,10 +157,10 @@ public final class ParticipantsGroup implements Group {
                 options.seed(),
                 new ParticipantScheduler.Counts(node.telemetry()));
         participants = scheduler;
-        gateway.credentials("operator", Role.OPERATOR)
+        repeated(() -> gateway.credentials("operator", Role.OPERATOR))
                 .compose(operator -> {
                     MarketSetup setup = new MarketSetup(opened, operator);
-                    return setup.list(stocks).compose(listed -> fundAll(setup, scheduler, stocks));
+                    return repeated(() -> setup.list(stocks)).compose(listed -> fundAll(setup, scheduler, stocks));
                 })
                 .onSuccess(ready -> {
                     if (!stopped) {
@@ -168,6 +174,11 @@ public final class ParticipantsGroup implements Group {
                         LOG.error("cannot start the simulated participants", failed);
                     }
                 });
+    }
+
+    /** On a busy machine, a call can time out or its signature can expire. Each step skips what is done already. */
+    private <T> Future<T> repeated(Supplier<Future<T>> step) {
+        return SETUP.call(Objects.requireNonNull(context).owner(), failure -> !stopped, step);
     }
 
     private Future<Void> fundAll(MarketSetup setup, ParticipantScheduler scheduler, List<Stock> stocks) {
@@ -186,8 +197,9 @@ public final class ParticipantsGroup implements Group {
             MarketSetup setup, ParticipantScheduler scheduler, Strategy strategy, int index, List<Stock> stocks) {
         int sector = stocks.getFirst().sector();
         String name = strategy.name().toLowerCase(Locale.ROOT).replace('_', '-') + "-" + sector + "-" + index;
-        return gateway.credentials(name, Role.TRADER)
-                .compose(participant -> setup.fund(participant, stocks).map(endowed -> participant))
+        return repeated(() -> gateway.credentials(name, Role.TRADER))
+                .compose(participant ->
+                        repeated(() -> setup.fund(participant, stocks)).map(endowed -> participant))
                 .onSuccess(participant -> scheduler.add(sector, participant, strategy, stocks))
                 .mapEmpty();
     }
