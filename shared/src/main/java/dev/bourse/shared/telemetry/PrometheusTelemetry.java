@@ -75,13 +75,16 @@ public final class PrometheusTelemetry implements Telemetry, AutoCloseable {
             String name = id.getName().startsWith(PREFIX) ? id.getName().substring(PREFIX.length()) : "";
             if (names.contains(name)) {
                 values.add(new MeterValue(
-                        name,
-                        id.getTags().stream().map(Tag::getValue).toList(),
-                        Objects.requireNonNullElse(id.getDescription(), ""),
-                        (long) meter.measure().iterator().next().getValue()));
+                        name, id.getTags().stream().map(Tag::getValue).toList(), meaning(id), (long)
+                                meter.measure().iterator().next().getValue()));
             }
         });
         return values;
+    }
+
+    private static String meaning(Meter.Id id) {
+        String text = Objects.requireNonNullElse(id.getDescription(), "");
+        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
     /** The registry, for libraries with their own metrics. */

@@ -25,7 +25,7 @@ public final class StandaloneApplication {
      * Runs all groups until the process is ended, or a command if the first argument is its name: {@code analyse}
      * analyses a file, {@code backtest} trades in it, {@code supervise} runs a cluster of processes, {@code status}
      * shows the state of a cluster, {@code config} shows and changes the configuration, {@code report} prints a report,
-     * {@code restore} restores an archive.
+     * {@code restore} restores an archive, {@code trading} runs the services of a supervised exchange.
      *
      * <p>If the exchange cannot continue, the process ends with exit code 3.
      */
@@ -38,6 +38,7 @@ public final class StandaloneApplication {
             case "restore" -> RestoreCommand.main(rest);
             case "report" -> ReportCommand.main(rest);
             case "supervise" -> SuperviseCommand.main(rest);
+            case "trading" -> Application.main(rest, TradingGroup.withRemoteExchange());
             case "status" -> StatusCommand.main(rest);
             case "config" -> ConfigCommand.main(rest);
             default -> run(arguments);

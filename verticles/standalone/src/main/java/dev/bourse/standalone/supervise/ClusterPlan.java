@@ -1,5 +1,6 @@
 package dev.bourse.standalone.supervise;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,10 @@ record ClusterPlan(List<Member> members) {
 
     /** The group that has one process, because only one can write to the folder. */
     static final String HISTORY = "history";
+
+    /** These groups and those of {@link TradingLayout}. */
+    static final List<String> ALL_GROUPS =
+            List.of("data", "state", "classification", "web", TradingLayout.EXCHANGE, TradingLayout.TRADING, HISTORY);
 
     private static final int FIRST_MANAGEMENT = 9081;
     private static final int FIRST_WEB = 8080;
@@ -60,15 +65,16 @@ record ClusterPlan(List<Member> members) {
     static ClusterPlan of(
             Map<String, Integer> counts, Map<String, String> settings, int managementPort, int webPort, int minimum) {
         int all = counts.values().stream().mapToInt(Integer::intValue).sum();
+        // The nodes of the exchange are no members of the cluster.
+        int required = minimum < 0 ? majority(all - counts.getOrDefault(TradingLayout.EXCHANGE, 0)) : minimum;
         List<Member> members = new ArrayList<>();
         for (int number = 1; members.size() < all; number++) {
-            for (String group : GROUPS) {
+            for (String group : ALL_GROUPS) {
                 if (number <= counts.getOrDefault(group, 0)) {
                     // The ports after that of web belong to the exchange and its services.
-                    int place = group.equals(HISTORY) ? -1 : GROUPS.indexOf(group);
+                    int place = group.equals(HISTORY) ? -1 : ALL_GROUPS.indexOf(group);
                     int management = port(managementPort, FIRST_MANAGEMENT, place + MANAGEMENT_STEP * (number - 1));
                     int web = group.equals("web") ? port(webPort, FIRST_WEB, number - 1) : -1;
-                    int required = minimum < 0 ? majority(all) : minimum;
                     members.add(member(group, number, management, web, settings, required));
                 }
             }
@@ -86,8 +92,7 @@ record ClusterPlan(List<Member> members) {
         String name = group + "-" + number;
         Map<String, String> own = new LinkedHashMap<>();
         settings.forEach((key, value) -> {
-            String section = key.split("\\.", 2)[0];
-            if (section.equals(group) || !Set.copyOf(GROUPS).contains(section)) {
+            if (reads(group, key)) {
                 own.put(key, individual(key, value, name, number));
             }
         });
@@ -95,6 +100,11 @@ record ClusterPlan(List<Member> members) {
         own.put("node.supervised", "true");
         own.put("cluster.minimum", String.valueOf(minimum));
         own.put("management.port", String.valueOf(management));
+        if (group.equals(TradingLayout.EXCHANGE)) {
+            own.put("exchange.node", String.valueOf(number - 1));
+            own.put("cluster.join", "false");
+            own.remove("log.folder");
+        }
         if (web >= 0) {
             own.put("web.port", String.valueOf(web));
         }
@@ -103,7 +113,20 @@ record ClusterPlan(List<Member> members) {
         return new Member(name, group, management, web, arguments);
     }
 
+    private static boolean reads(String group, String key) {
+        String section = key.split("\\.", 2)[0];
+        if (section.equals(group) || (Set.of("data", HISTORY).contains(group) && TradingLayout.ADDRESS.contains(key))) {
+            return true;
+        }
+        return TradingLayout.SECTIONS.contains(section)
+                ? group.equals(TradingLayout.TRADING)
+                : !GROUPS.contains(section);
+    }
+
     private static String individual(String key, String value, String name, int number) {
+        if (key.equals("exchange.directory")) {
+            return Path.of(value, name).toString();
+        }
         if (FILES.contains(key)) {
             int dot = value.lastIndexOf('.');
             return dot > value.lastIndexOf('/') + 1

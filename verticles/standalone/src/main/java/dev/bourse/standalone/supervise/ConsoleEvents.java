@@ -74,7 +74,7 @@ final class ConsoleEvents {
         return code > 128 ? "by signal " + (code - 128) : "with code " + code;
     }
 
-    private void print(String what) {
+    void print(String what) {
         out.println(TIME.format(Instant.ofEpochMilli(clock.millis()).atZone(ZoneId.systemDefault())) + " " + what);
         out.flush();
     }

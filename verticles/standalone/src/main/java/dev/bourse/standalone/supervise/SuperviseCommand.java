@@ -6,6 +6,7 @@ import dev.bourse.shared.config.StartFailure;
 import dev.bourse.shared.time.Clock;
 import java.io.PrintStream;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,7 @@ public final class SuperviseCommand {
             "",
             "  --groups=...   groups to start, default: data,state,classification,web,history",
             "  --state=3      number of processes of a group, default: 2, and 1 of history",
+            "  --trading      adds an exchange of three nodes, its services, PostgreSQL and simulated traders",
             "  --logs=FOLDER  folder of the processes' logs, default: logs/cluster",
             "",
             "Settings of one group are passed to its processes only, all others to every process.",
@@ -57,15 +59,14 @@ public final class SuperviseCommand {
         try {
             PortCheck.requireFree(options.plan(), options.managementHost(), options.webHost());
             Optional<EmbeddedRedis> redis = options.redis().start();
+            Map<String, String> secrets = new HashMap<>();
+            redis.map(EmbeddedRedis::url)
+                    .or(options.redis()::url)
+                    .ifPresent(url -> secrets.put(SharedRedis.VARIABLE, url));
+            options.database().ifPresent(database -> secrets.put(SharedDatabase.VARIABLE, database.start()));
             Supervisor supervisor = new Supervisor(
                     options.plan(),
-                    new MemberProcesses(
-                            options.commands(),
-                            redis.map(EmbeddedRedis::url)
-                                    .or(options.redis()::url)
-                                    .map(url -> Map.of(SharedRedis.VARIABLE, url))
-                                    .orElse(Map.of()),
-                            options.logs()),
+                    new MemberProcesses(options.commands(), secrets, options.logs()),
                     RestartPolicy.Limits.DEFAULT,
                     () -> ThreadLocalRandom.current().nextDouble(),
                     new ConsoleEvents(out, Clock.SYSTEM, options.logs()),

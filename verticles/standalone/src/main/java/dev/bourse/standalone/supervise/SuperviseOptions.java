@@ -2,6 +2,7 @@ package dev.bourse.standalone.supervise;
 
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataGroup;
+import dev.bourse.exchange.ExchangeGroup;
 import dev.bourse.history.HistoryGroup;
 import dev.bourse.shared.config.SettingSources;
 import dev.bourse.shared.config.Settings;
@@ -9,15 +10,18 @@ import dev.bourse.shared.launch.Application;
 import dev.bourse.shared.launch.Group;
 import dev.bourse.shared.process.GroupJars;
 import dev.bourse.shared.process.JavaCommand;
+import dev.bourse.standalone.trading.TradingGroup;
 import dev.bourse.state.StateGroup;
 import dev.bourse.web.WebGroup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -29,6 +33,7 @@ import java.util.Set;
  * @param managementHost address of the management ports
  * @param webHost address of the web ports
  * @param redis the server with the configuration of all processes
+ * @param database the server with users and reports, if the cluster has trading
  * @param faults errors in the options, a sentence each. The cluster must not start if there are any
  */
 record SuperviseOptions(
@@ -38,11 +43,13 @@ record SuperviseOptions(
         String managementHost,
         String webHost,
         SharedRedis redis,
+        Optional<SharedDatabase> database,
         List<String> faults) {
     private static final int MAX_PROCESSES = 32;
 
     /** Settings of the supervisor, which are not passed to the processes. */
-    private static final Set<String> SUPERVISOR_KEYS = Set.of("groups", "logs", "redis.url", "redis.folder");
+    private static final Set<String> SUPERVISOR_KEYS =
+            Set.of("groups", "logs", "redis.url", "redis.folder", "trading", "database.url", "database.folder");
 
     /** Default addresses at which feeds listen. */
     private static final Map<String, String> FEED_ADDRESSES = Map.of("tcp", "127.0.0.1:9401", "http", "127.0.0.1:9402");
@@ -67,9 +74,15 @@ record SuperviseOptions(
         if (counts.values().stream().allMatch(count -> count == 0)) {
             settings.fault("groups", "have no process, at least one is required");
         }
+        boolean trading = settings.flag("trading", false);
+        if (trading) {
+            counts.putAll(Map.of(
+                    TradingLayout.EXCHANGE, TradingLayout.NODES, TradingLayout.TRADING, 1, ClusterPlan.HISTORY, 0));
+        }
+        Optional<SharedDatabase> database = trading ? Optional.of(SharedDatabase.from(settings)) : Optional.empty();
         ClusterPlan plan = ClusterPlan.of(
                 counts,
-                forwarded(sources, settings, logs),
+                forwarded(sources, settings, logs, trading),
                 settings.integer("management.port", -1, -1, 65_000),
                 settings.integer("web.port", -1, -1, 65_000),
                 settings.integer("cluster.minimum", -1, -1, 10_000));
@@ -81,10 +94,12 @@ record SuperviseOptions(
                 .filter(fault -> !fault.contains(" is not known"))
                 .forEach(faults::add);
         faults.addAll(faultsOfGroups(plan, environment));
-        return new SuperviseOptions(plan, commands(plan, faults), logs, managementHost, webHost, redis, faults);
+        return new SuperviseOptions(
+                plan, commands(plan, faults), logs, managementHost, webHost, redis, database, faults);
     }
 
-    private static Map<String, String> forwarded(SettingSources sources, Settings settings, Path logs) {
+    private static Map<String, String> forwarded(
+            SettingSources sources, Settings settings, Path logs, boolean trading) {
         Map<String, String> forwarded = new LinkedHashMap<>();
         sources.configFile().ifPresent(file -> forwarded.put("config", file));
         sources.arguments().forEach((key, value) -> {
@@ -100,9 +115,13 @@ record SuperviseOptions(
                 forwarded.putIfAbsent("data." + feed + ".address", address);
             }
         });
-        forwarded.put("log.folder", settings.text("log.folder", "data/cluster"));
-        // The cluster has no exchange.
-        forwarded.putIfAbsent("history.exchange", "false");
+        if (trading) {
+            forwarded.putAll(TradingLayout.settings(settings));
+        } else {
+            forwarded.put("log.folder", settings.text("log.folder", "data/cluster"));
+            // The cluster has no exchange.
+            forwarded.putIfAbsent("history.exchange", "false");
+        }
         forwarded.put(
                 "classification.log-file",
                 settings.text("classification.log-file")
@@ -112,12 +131,15 @@ record SuperviseOptions(
 
     private static Set<String> faultsOfGroups(ClusterPlan plan, Map<String, String> environment) {
         Set<String> faults = new LinkedHashSet<>();
-        for (String group : ClusterPlan.GROUPS) {
+        // The database starts after this check.
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.putIfAbsent(SharedDatabase.VARIABLE, "postgresql://user:password@localhost/bourse");
+        for (String group : ClusterPlan.ALL_GROUPS) {
             plan.members().stream()
                     .filter(member -> member.group().equals(group))
                     .findFirst()
                     .ifPresent(member ->
-                            faults.addAll(Application.faults(member.arguments(), environment, implementation(group))));
+                            faults.addAll(Application.faults(member.arguments(), variables, implementation(group))));
         }
         return faults;
     }
@@ -128,6 +150,8 @@ record SuperviseOptions(
             case "state" -> new StateGroup();
             case "classification" -> new ClassificationGroup();
             case ClusterPlan.HISTORY -> new HistoryGroup();
+            case TradingLayout.EXCHANGE -> new ExchangeGroup();
+            case TradingLayout.TRADING -> TradingGroup.withRemoteExchange();
             default -> new WebGroup();
         };
     }
@@ -141,10 +165,13 @@ record SuperviseOptions(
         plan.members().stream()
                 .map(ClusterPlan.Member::group)
                 .distinct()
-                .forEach(group -> GroupJars.find(group)
+                .forEach(group -> GroupJars.find(group.equals(TradingLayout.TRADING) ? "standalone" : group)
                         .ifPresentOrElse(
                                 jar -> commands.put(group, JavaCommand.of(jar, flags)),
                                 () -> faults.add("there is no jar of " + group + ", build it with './bourse build'")));
+        // The standalone jar needs the name of its command.
+        Optional.ofNullable(commands.get(TradingLayout.TRADING))
+                .ifPresent(command -> command.add(TradingLayout.TRADING));
         return commands;
     }
 }

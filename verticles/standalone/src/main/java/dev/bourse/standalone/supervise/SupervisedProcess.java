@@ -34,6 +34,7 @@ final class SupervisedProcess {
     enum Event {
         JOINED,
         UP,
+        SIGN_IN,
         NOTHING
     }
 
@@ -85,7 +86,7 @@ final class SupervisedProcess {
             up = true;
             return Event.UP;
         }
-        return Event.NOTHING;
+        return line.startsWith("To sign in,") ? Event.SIGN_IN : Event.NOTHING;
     }
 
     /** Records the result of a health check. Returns true when the given number of checks has failed in a row. */

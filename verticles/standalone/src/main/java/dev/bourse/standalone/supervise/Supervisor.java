@@ -100,10 +100,17 @@ final class Supervisor {
             if (stopping || starting >= (alone ? 1 : startsAtOnce)) {
                 return;
             }
-            if (child.isNew()) {
+            if (child.isNew() && !waitsForExchange(child)) {
                 start(child);
             }
         }
+    }
+
+    /** The simulated participants list their stocks at the start, so they need the exchange. */
+    private boolean waitsForExchange(SupervisedProcess child) {
+        return child.member().group().equals(TradingLayout.TRADING)
+                && children.stream()
+                        .anyMatch(other -> other.member().group().equals(TradingLayout.EXCHANGE) && !other.isUp());
     }
 
     private void start(SupervisedProcess child) {
@@ -127,6 +134,7 @@ final class Supervisor {
         switch (child.onLine(line)) {
             case JOINED -> startMore();
             case UP -> {
+                startMore();
                 events.up(
                         child.member().name(),
                         child.pid(),
@@ -141,6 +149,7 @@ final class Supervisor {
                             .toList());
                 }
             }
+            case SIGN_IN -> events.print(line);
             case NOTHING -> {
                 // Other lines are only written to the log.
             }

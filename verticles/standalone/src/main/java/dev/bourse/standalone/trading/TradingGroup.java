@@ -5,6 +5,7 @@ import dev.bourse.data.feed.ExchangeFeed;
 import dev.bourse.data.feed.Feed;
 import dev.bourse.exchange.ExchangeGroup;
 import dev.bourse.exchange.client.ConnectedOutputs;
+import dev.bourse.exchange.client.ExchangeAddress;
 import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.GatewayEndpoint;
@@ -62,12 +63,19 @@ public final class TradingGroup implements Group {
     private final List<Group> deployed = new ArrayList<>();
     private final FeedOutputs feed = new FeedOutputs(outputs());
     private final Promise<Void> started = Promise.promise();
+    private final boolean ownNode;
+    private volatile Optional<ExchangeAddress> remote = Optional.empty();
     private volatile boolean enabled;
     /** Whether the analysis reads the trades of this exchange. */
     private volatile boolean analysed;
 
     /** @param onEnd receives the reason if the exchange ends by itself */
     public TradingGroup(Consumer<String> onEnd) {
+        this(onEnd, true);
+    }
+
+    private TradingGroup(Consumer<String> onEnd, boolean ownNode) {
+        this.ownNode = ownNode;
         exchange = new ExchangeGroup(onEnd);
         stages = List.of(
                 exchange,
@@ -80,6 +88,11 @@ public final class TradingGroup implements Group {
                 history);
     }
 
+    /** Runs the same services for the nodes in the settings, which are other processes. */
+    public static TradingGroup withRemoteExchange() {
+        return new TradingGroup(why -> {}, false);
+    }
+
     @Override
     public String name() {
         return "trading";
@@ -89,7 +102,7 @@ public final class TradingGroup implements Group {
     public void check(Settings settings) {
         isEnabled(settings);
         stages.forEach(stage -> stage.check(settings));
-        if (settings.integer("exchange.members", 1, 1, 9) != 1) {
+        if (ownNode && settings.integer("exchange.members", 1, 1, 9) != 1) {
             settings.fault("exchange.members", "must be 1, because this process runs the exchange's only node");
         }
     }
@@ -99,7 +112,8 @@ public final class TradingGroup implements Group {
         Future<?> done = Future.succeededFuture();
         enabled = isEnabled(settings);
         if (enabled) {
-            for (Group stage : stages) {
+            remote = ownNode ? Optional.empty() : Optional.of(ExchangeAddress.from(settings));
+            for (Group stage : ownNode ? stages : stages.subList(1, stages.size())) {
                 done = done.compose(before -> {
                     deployed.add(stage);
                     return start(stage, node, settings);
@@ -146,14 +160,14 @@ public final class TradingGroup implements Group {
     }
 
     /**
-     * Connects to the node of this process. Blocks.
+     * Connects to the exchange. Blocks.
      *
      * @throws NoSuchElementException if the node is not running
      */
     public ExchangeConnection connect(Duration answerTimeout) {
-        return exchange.node()
-                .orElseThrow(() -> new NoSuchElementException("its node is still starting"))
-                .connect(answerTimeout, error -> LOG.warn("error in the connection to the exchange", error));
+        Consumer<Throwable> errors = error -> LOG.warn("error in the connection to the exchange", error);
+        return remote.map(address -> ExchangeConnection.remotePart(address, name(), answerTimeout, errors))
+                .orElseGet(() -> exchange.node().orElseThrow(() -> new NoSuchElementException("its node is still starting")).connect(answerTimeout, errors));
     }
 
     /** Returns the web page of this process. The API of all groups is available at the same address. */

@@ -2,9 +2,11 @@ package dev.bourse.standalone.supervise;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.shared.config.SettingSources;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.Test;
 
@@ -100,6 +102,26 @@ class ClusterPlanTest {
                 .extracting(ClusterPlan.Member::name, ClusterPlan.Member::managementPort)
                 .containsExactly(Tuple.tuple("web-1", 9084), Tuple.tuple("history-1", 9080));
         assertThat(plan.members().getLast().arguments()).contains("--history.exchange=false");
+    }
+
+    @Test
+    void withTradingEachProcessAcceptsItsSettingsAndTheNodesStayOutOfTheCluster() {
+        SuperviseOptions options = SuperviseOptions.from(
+                SettingSources.read(
+                        List.of("--trading=true", "--gateway.port=7000", "--participants.rate=5"), Map.of()),
+                Map.of());
+        Map<String, List<String>> arguments = options.plan().members().stream()
+                .collect(Collectors.toMap(ClusterPlan.Member::name, ClusterPlan.Member::arguments));
+
+        assertThat(options.faults()).allMatch(fault -> fault.startsWith("there is no jar"));
+        assertThat(arguments).hasSize(12);
+        assertThat(arguments.get("exchange-3"))
+                .contains(
+                        "--exchange.node=2",
+                        "--cluster.join=false",
+                        "--exchange.directory=data/trading/exchange/exchange-3");
+        assertThat(arguments.get("web-2")).contains("--web.gateway=http://127.0.0.1:7000", "--cluster.minimum=5");
+        assertThat(arguments.get("trading-1")).contains("--participants.rate=5");
     }
 
     private static Map<String, Integer> counts(int data, int state, int classification, int web) {

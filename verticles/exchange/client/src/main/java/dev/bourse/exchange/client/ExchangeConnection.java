@@ -94,6 +94,12 @@ public final class ExchangeConnection implements AutoCloseable {
                 List.of(OutputSource.local(keys)));
     }
 
+    /** Connects a part of this process that may send commands. A process can have several such connections. */
+    public static ExchangeConnection remotePart(
+            ExchangeAddress address, String group, Duration answerTimeout, Consumer<Throwable> errors) {
+        return remote(address, ProcessRole.GATEWAY, ClientFolders.create(group), answerTimeout, errors);
+    }
+
     /** Returns the Aeron client, for senders and readers. Do not close it. */
     public Aeron aeron() {
         return aeron;
