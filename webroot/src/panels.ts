@@ -112,6 +112,27 @@ export const PANELS: readonly PanelType[] = [
   },
 
   // The running system
+  {
+    id: 'cluster',
+    title: 'Cluster',
+    group: 'Operator',
+    needs: 'trading',
+    load: () => import('./system/cluster-panel.ts'),
+  },
+  {
+    id: 'latency',
+    title: 'Latency',
+    group: 'Operator',
+    needs: 'trading',
+    load: () => import('./system/latency-panel.ts'),
+  },
+  {
+    id: 'queues',
+    title: 'Queues',
+    group: 'Operator',
+    needs: 'trading',
+    load: () => import('./system/queues-panel.ts'),
+  },
 
   // Administration
   {

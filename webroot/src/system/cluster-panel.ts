@@ -1,0 +1,142 @@
+import { html, nothing, render, type TemplateResult } from 'lit';
+import { repeat } from 'lit/directives/repeat.js';
+import type { Check, Kill, PartitionOwner, SystemMap, SystemProcess } from '../../../clients/typescript/src/bourse.ts';
+import { ifOperator, showTo, STAFF } from '../console/access.ts';
+import { facts, section } from '../console/parts.ts';
+import { timeText } from '../console/values.ts';
+import { openDialog } from '../kit/dialog.ts';
+import { make } from '../shell/dom.ts';
+import type { Panel } from '../workspace/panel.ts';
+import { askToKill, failoverLine, killReport } from './kill.ts';
+import { keepLive, system } from './live.ts';
+import { stagesOf, type Member, type Stage } from './stages.ts';
+
+const COLOURS = 5;
+/** A partition with this many batches to process is marked. */
+const BEHIND = 10;
+
+export function mount(panel: Panel): void {
+  showTo(panel, STAFF, (view) => {
+    const toolbar = make('div', 'toolbar');
+    const body = Object.assign(make('div', 'scroll'), { role: 'group', ariaLabel: 'Map of the system', tabIndex: 0 });
+    panel.root.append(toolbar, body);
+    keepLive(view, read, ([map, kills]) => {
+      render(summary(map), toolbar);
+      render(content(map, kills), body);
+    });
+  });
+}
+
+/** The kills are in Redis, and the map must also work without it. */
+async function read(): Promise<[SystemMap, readonly Kill[]]> {
+  const map = await system.map();
+  const hasRedis = map.servers.some(({ name, up }) => name === 'Redis' && up);
+  return [map, hasRedis && map.processes.some((process) => process.killable) ? await system.kills() : []];
+}
+
+function summary({ processes, exchange, servers, safe }: SystemMap): unknown {
+  const ready = processes.filter((process) => process.state === 'ready').length;
+  const leader = exchange.find((node) => node.leader);
+  const badge = (isGood: boolean, text: string): unknown =>
+    html`<span class="badge ${isGood ? 'up' : 'down'}">${text}</span>`;
+  return [
+    badge(ready === processes.length, `${ready} of ${processes.length} ready`),
+    badge(leader !== undefined, leader === undefined ? 'No leader answers' : `Leader: ${leader.process}`),
+    servers.map(({ name, up }) => badge(up, `${name} ${up ? 'up' : 'down'}`)),
+    processes.length > 1 ? badge(safe, safe ? 'All data has copies' : 'Copies incomplete') : nothing,
+  ];
+}
+
+function content(map: SystemMap, kills: readonly Kill[]): TemplateResult {
+  const stages = stagesOf(map);
+  const hint = map.processes.some((process) => process.killable)
+    ? 'Kill a process to see its failover, and what is lost.'
+    : html`No process may be killed here. To try a failover, run <code>./bourse start demo</code>.`;
+  return html`<div class="system-map">${stages.map((stage) => column(stage, map))}</div>
+    ${section('Partitions by owner', map.partitions.length > 0 ? stages.map((stage) => strip(stage, map)) : note('The analysis does not answer.'))}
+    ${section('Kills', kills.length > 0 ? repeat(kills, (kill) => kill.number, killReport) : note(hint))}
+    ${section('Last failovers', map.failovers.length > 0 ? map.failovers.map(failoverLine) : note('None.'))}
+    ${section('Engines', engines(map))} ${section('Servers', checks(map.servers))}`;
+}
+
+function note(text: unknown): TemplateResult {
+  return html`<p class="quiet">${text}</p>`;
+}
+
+function column({ group, members }: Stage, map: SystemMap): TemplateResult {
+  const hasPartitions = map.partitions.some((partition) => partition.group === group);
+  const card = ({ process, work }: Member, index: number): TemplateResult => {
+    const { name, state, killable } = process;
+    const kill = html`<button
+      type="button"
+      class="button ghost down"
+      aria-label="Kill ${name}"
+      ?disabled=${state === 'silent'}
+      @click=${() => askToKill(name, map.safe)}
+    >
+      Kill
+    </button>`;
+    return html`<div class="system-process" data-state=${state} .style=${hasPartitions ? colour(index) : ''}>
+      <button type="button" class="system-name" title="Show details" @click=${() => showDetails(process)}>
+        ${name}
+      </button>
+      <div>${work.map((line) => html`<p>${line}</p>`)}</div>
+      ${killable ? ifOperator(kill) : nothing}
+    </div>`;
+  };
+  return html`<div class="system-stage" role="group" aria-label=${group}>
+    <p class="caption">${group}</p>
+    ${repeat(members, (member) => member.process.name, card)}
+  </div>`;
+}
+
+/** One cell for each partition, in the colour of its owner. */
+function strip({ group, members }: Stage, map: SystemMap): unknown {
+  const partitions = map.partitions.filter((partition) => partition.group === group);
+  const ownerOf = ({ owner }: PartitionOwner): number =>
+    members.findIndex(({ process }) => process.name === owner && process.state !== 'silent');
+  const cell = (each: PartitionOwner): TemplateResult =>
+    html`<i
+      class=${ownerOf(each) < 0 ? 'orphan' : each.lag >= BEHIND ? 'behind' : ''}
+      .style=${colour(ownerOf(each))}
+      title="Partition ${each.partition}: ${each.owner || 'no owner'}, batch ${each.applied}, lag ${each.lag}"
+    ></i>`;
+  const owned = partitions.filter((each) => ownerOf(each) >= 0).length;
+  return partitions.length === 0
+    ? nothing
+    : html`<div class="system-strip">
+        <span>${group}</span>
+        <div role="img" aria-label="${owned} of ${partitions.length} partitions of ${group} have an owner">
+          ${partitions.map(cell)}
+        </div>
+      </div>`;
+}
+
+function colour(index: number): string {
+  return `--owner: var(--line-${index % COLOURS})`;
+}
+
+function engines(map: SystemMap): TemplateResult {
+  const processes: Record<string, string> = {};
+  for (const { engine, version, process } of map.engines) {
+    const name = `${engine}, version ${version}`;
+    processes[name] = name in processes ? `${processes[name]}, ${process}` : process;
+  }
+  return map.engines.length > 0 ? facts(processes) : note('None runs.');
+}
+
+function checks(all: readonly Check[]): TemplateResult {
+  return facts(
+    Object.fromEntries(
+      all.map(({ name, up, reason }) => [name, up ? reason : html`<span class="down">Down: ${reason}</span>`]),
+    ),
+  );
+}
+
+function showDetails(process: SystemProcess): void {
+  const { name, groups, version, pid, started } = process;
+  void openDialog(name, () => [
+    facts({ Groups: groups.join(', '), Version: version, 'Process id': pid, Started: timeText(started) }),
+    checks(process.checks),
+  ]);
+}

@@ -1,0 +1,65 @@
+import { html, nothing, type TemplateResult } from 'lit';
+import type { Failover, Kill, KillOutcome, StreamCount } from '../../../clients/typescript/src/bourse.ts';
+import { messageOf } from '../account/problem-text.ts';
+import { outdated } from '../console/calls.ts';
+import { timeText } from '../console/values.ts';
+import { humanise } from '../format/word.ts';
+import { confirm } from '../kit/dialog.ts';
+import { toast } from '../kit/toast.ts';
+import { formatCount, formatNanos } from './figures.ts';
+import { count, system } from './live.ts';
+
+const VERDICTS: Record<KillOutcome['state'], readonly [text: string, tone: string]> = {
+  recovering: ['Recovering…', 'warn'],
+  'nothing-lost': ['Nothing lost', 'up'],
+  lost: ['Messages lost', 'down'],
+  'not-recovered': ['Not recovered', 'down'],
+};
+
+/** Asks the operator, and kills the process. */
+export async function askToKill(process: string, isSafe: boolean): Promise<void> {
+  const body = html`<p>The process ends at once, as in a crash. The audit log records your name.</p>
+    ${isSafe ? nothing : html`<p class="warn">Some data of the analysis has no copy now, and can be lost.</p>`}`;
+  if (await confirm({ title: `Kill ${process}?`, body, action: 'Kill', danger: true })) {
+    await system.kill(process).catch((error) => toast(messageOf(error), 'error'));
+    outdated.emit();
+  }
+}
+
+/** A kill with the counts of all streams. The newest one is open. */
+export function killReport({ process, user, time, outcome }: Kill, index: number): TemplateResult {
+  const [verdict, tone] = VERDICTS[outcome.state];
+  const back = outcome.restartMillis > 0 ? `, ready again after ${formatNanos(outcome.restartMillis * 1e6)}` : '';
+  return html`<details class="system-kill" ?open=${index === 0}>
+    <summary>
+      <b class=${tone} aria-live="polite">${verdict}</b> ${process}
+      <span class="quiet">killed by ${user} at ${timeText(time)}${back}</span>
+    </summary>
+    <table class="table" aria-label="Messages from the kill of ${process} until the recovery">
+      <tbody>
+        <tr class="quiet">
+          <th scope="col">Since the kill</th>
+          ${['Sent', 'Received', 'Lost'].map((title) => html`<th scope="col" class="number">${title}</th>`)}
+        </tr>
+        ${outcome.streams.map(streamRow)}
+      </tbody>
+    </table>
+    ${outcome.increases.map((each) => html`<p class=${each.kind === 'lost' ? 'down' : 'warn'}>${each.meaning}: ${formatCount(each.count)} in ${each.process}</p>`)}
+    ${outcome.failovers.map(failoverLine)}
+  </details>`;
+}
+
+export function failoverLine({ time, partitions, group, from, to, millis }: Failover): TemplateResult {
+  return html`<p>
+    <span class="quiet">${timeText(time)}</span> ${partitions} partitions of ${group} went from ${from} to ${to} in
+    <b>${formatNanos(millis * 1e6)}</b>
+  </p>`;
+}
+
+function streamRow({ stream, sent, received, lost }: StreamCount): TemplateResult {
+  const counts = [count(sent), count(received, received < sent ? 'warn' : ''), count(lost, 'down')];
+  return html`<tr>
+    <td class="wrap">${humanise(stream)}</td>
+    ${counts.map((each) => html`<td class="number">${each}</td>`)}
+  </tr>`;
+}

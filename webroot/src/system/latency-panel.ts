@@ -1,0 +1,101 @@
+import { html, nothing } from 'lit';
+import type { HopBursts, HopLatency } from '../../../clients/typescript/src/bourse.ts';
+import { showTo, STAFF, type View } from '../console/access.ts';
+import { showChosen } from '../console/parts.ts';
+import { Surface } from '../kit/canvas.ts';
+import { segments } from '../kit/controls.ts';
+import { DataTable, type Column } from '../kit/table.ts';
+import { make } from '../shell/dom.ts';
+import type { Panel } from '../workspace/panel.ts';
+import { breachList } from './breaches.ts';
+import { formatCount, formatNanos, placeOf } from './figures.ts';
+import { countColumn, keepLive, nanosColumn, system } from './live.ts';
+import { drawBursts } from './plots.ts';
+
+const LISTS = [
+  { value: 'order', label: 'Order' },
+  { value: 'tick', label: 'Tick' },
+  { value: 'breaches', label: 'Breaches' },
+];
+const PERIODS = [1, 10, 60].map((value) => ({ value, label: `${value} s` }));
+
+const COLUMNS: readonly Column<HopLatency>[] = [
+  { title: 'Hop', text: (row) => row.hop, cell: (row) => html`<span title=${row.meaning}>${row.hop}</span>` },
+  {
+    title: 'Time in',
+    text: (row) => row.kind,
+    cell: (row) => html`<span class="system-${row.kind}">${row.kind}</span>`,
+  },
+  nanosColumn('p50', (row) => row.nanos.p50),
+  nanosColumn('p99', (row) => row.nanos.p99),
+  nanosColumn('Max', (row) => row.nanos.max),
+  countColumn('Late', (row) => row.late, 'warn'),
+  countColumn('Lost', (row) => row.lost, 'down'),
+  { title: '1 µs – 10 s', cell: range },
+];
+
+export function mount(panel: Panel): void {
+  const choice = panel.setting('view', { list: 'order', seconds: 10 });
+  const tools = (): unknown => {
+    const { list, seconds } = choice.value;
+    return [
+      segments({ label: 'List', options: LISTS, value: list, change: (next) => choice.set({ list: next, seconds }) }),
+      html`<span class="gap"></span>`,
+      list === 'breaches'
+        ? nothing
+        : segments({
+            label: 'Period',
+            options: PERIODS,
+            value: seconds,
+            change: (next) => choice.set({ list, seconds: next }),
+          }),
+    ];
+  };
+  showTo(panel, STAFF, (view) =>
+    showChosen(view, choice, tools, ({ list, seconds }, part) =>
+      list === 'breaches' ? breachList(part) : hopList(part, list, seconds),
+    ),
+  );
+}
+
+/** The hops of a flow, and the bursts of the selected one. */
+function hopList(view: View, flow: string, seconds: number): HTMLElement {
+  let selected = flow === 'order' ? 'match' : 'state';
+  let shown: HopBursts | undefined;
+  const caption = make('p', 'quiet padded');
+  const plot = new Surface(
+    'Traffic in windows of 5 ms',
+    (...canvas) => shown && drawBursts(shown, ...canvas),
+    view.until,
+  );
+  const table = new DataTable<HopLatency>({
+    label: 'Hops',
+    empty: 'No process reports these hops.',
+    columns: COLUMNS,
+    key: (row) => row.hop,
+    isSelected: (row) => row.hop === selected,
+    activate: (row) => {
+      selected = row.hop;
+      reload();
+    },
+  });
+  const reload = keepLive(
+    view,
+    () => Promise.all([system.latency(seconds), system.bursts(selected, seconds)]),
+    ([{ hops }, bursts]) => {
+      const mean = bursts.counts.reduce((sum, count) => sum + count, 0) / bursts.counts.length;
+      shown = bursts;
+      caption.textContent = `Microbursts of ${bursts.hop}: at most ${formatCount(bursts.peak)} in 5 ms, ${mean.toFixed(1)} on average`;
+      table.setRows(hops.filter((hop) => hop.flow === flow));
+      plot.invalidate();
+    },
+  );
+  return make('div', 'system-hops', table.element, caption, plot.element);
+}
+
+/** Bars up to the maximum, p99 and p50, and a mark at the threshold. */
+function range({ kind, nanos: { p50, p99, max, threshold } }: HopLatency): unknown {
+  const bars = [max, p99, p50, threshold].map((nanos) => html`<i .style=${`width: ${100 * placeOf(nanos)}%`}></i>`);
+  const label = `Threshold ${formatNanos(threshold)}`;
+  return html`<div class="system-range system-${kind}" role="img" aria-label=${label} title=${label}>${bars}</div>`;
+}

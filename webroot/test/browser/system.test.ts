@@ -1,0 +1,50 @@
+import { describe, it } from 'node:test';
+import { expectUsable } from './forms.ts';
+import { expect, newTrader, open, operator } from './harness/index.ts';
+import { operate } from './harness/system.ts';
+
+describe('the running system', () => {
+  it('is a map with queues, which says when it is not live', async () => {
+    const { page, network } = await open({ path: '?panels=cluster,queues', user: await operator() });
+    const [cluster, queues] = [page.locator('[data-panel=cluster]'), page.locator('[data-panel=queues]')];
+
+    await expect(cluster.locator('.badge')).toHaveText(['1 of 1 ready', /^Leader: /, 'Redis up', 'PostgreSQL up']);
+    await expect(cluster.getByRole('img', { name: /^(\d+) of \1 partitions/ })).toHaveCount(3);
+    await expect(cluster.getByRole('group', { name: 'Engines' })).toContainText('crossover');
+    await expect(cluster.getByRole('group', { name: 'Kills' })).toContainText('./bourse start demo');
+    await queues.getByRole('radio', { name: 'Queued' }).press('ArrowRight');
+    await expect(queues.getByRole('row', { name: 'gateway.outputs.missed 0' })).toBeVisible();
+    await expectUsable(page, '[data-panel=cluster]');
+
+    network.disconnect();
+    await expect(cluster).toHaveAttribute('data-status', /stale|disconnected/);
+    network.restore();
+    await expect(cluster).toHaveAttribute('data-status', /reconnected|ready/);
+  });
+
+  it('shows the bursts of a hop, and the traffic around a breach of a new threshold', async (test) => {
+    const configure = (value?: string): Promise<unknown> =>
+      operate('POST', '/v1/configuration', { values: [{ key: 'latency.thresholds', value }] });
+    test.after(() => configure());
+    await configure('exchange.command:1us');
+    const { page } = await open({ path: '?panel=latency', user: await operator() });
+    const panel = page.locator('[data-panel=latency]');
+
+    await panel.locator('[data-key=answer]').press('Enter');
+    await expect(panel).toContainText(/Microbursts of answer: at most [1-9]/);
+    await expect(panel.getByRole('img', { name: 'Threshold 1 µs' })).toBeVisible();
+    await panel.getByRole('radio', { name: 'Breaches' }).press('Enter');
+    await panel.getByRole('table', { name: 'Breaches' }).locator('[data-key]').first().press('Enter');
+
+    await expect(page.getByRole('table', { name: 'Traffic' }).locator('[data-key]').first()).toBeVisible();
+    await expectUsable(page, 'dialog');
+  });
+
+  it('tells the program of a trader the latency of each hop of an order and of a tick', async () => {
+    const { api } = await newTrader();
+    const measured = async (): Promise<unknown[]> =>
+      (await api.system.latency(60)).hops.filter(({ hop, nanos }) => hop !== 'web.frame' && nanos.max > 0);
+
+    await expect.poll(measured).toHaveLength(15);
+  });
+});
