@@ -13,6 +13,12 @@ configMapGenerator:
       - BOURSE_LOG_LEVEL=debug
       - BOURSE_LOG_FORMAT=text
       - BOURSE_WEB_ALLOWED_HOSTS=*
+      # Operators can kill processes from the console.
+      - BOURSE_NODE_KILLABLE=true
+  - name: bourse-trading
+    behavior: merge
+    literals:
+      - BOURSE_NODE_KILLABLE=true
 patches:
   - target:
       kind: StatefulSet

@@ -79,7 +79,7 @@ public final class SystemMap {
         return new Drawn(
                 time,
                 seen.values().stream()
-                        .map(last -> row(last.report(), last.time() == time))
+                        .map(last -> row(last.report(), reports.contains(last.report())))
                         .toList(),
                 reports.stream().flatMap(SystemMap::node).toList(),
                 List.of(redis, database(reports)),

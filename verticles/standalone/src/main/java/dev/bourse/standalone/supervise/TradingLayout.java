@@ -76,6 +76,7 @@ final class TradingLayout {
                 upstream.setting(),
                 "http://127.0.0.1:" + settings.integer(upstream.group() + ".port", port, 1, 65_535)));
         values.put("data.feed", EXCHANGE);
+        values.put("cluster.partitions", "16");
         // The nodes share their processors with all other processes.
         values.put("exchange.heartbeat-timeout", "2s");
         values.put("exchange.election-timeout", "1s");

@@ -167,7 +167,9 @@ public final class TradingGroup implements Group {
     public ExchangeConnection connect(Duration answerTimeout) {
         Consumer<Throwable> errors = error -> LOG.warn("error in the connection to the exchange", error);
         return remote.map(address -> ExchangeConnection.remotePart(address, name(), answerTimeout, errors))
-                .orElseGet(() -> exchange.node().orElseThrow(() -> new NoSuchElementException("its node is still starting")).connect(answerTimeout, errors));
+                .orElseGet(() -> exchange.node()
+                        .orElseThrow(() -> new NoSuchElementException("its node is still starting"))
+                        .connect(answerTimeout, errors));
     }
 
     /** Returns the web page of this process. The API of all groups is available at the same address. */

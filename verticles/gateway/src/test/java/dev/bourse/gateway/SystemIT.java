@@ -1,0 +1,101 @@
+package dev.bourse.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.servers.EmbeddedRedis;
+import dev.bourse.shared.bus.Stage;
+import dev.bourse.shared.cluster.Eventually;
+import dev.bourse.shared.management.SurveyResponder;
+import dev.bourse.shared.process.FreePorts;
+import dev.bourse.shared.redis.RedisAddress;
+import dev.bourse.shared.survey.ProcessReport;
+import dev.bourse.shared.telemetry.PrometheusTelemetry;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The gateway asks other processes through a real Redis server. */
+class SystemIT {
+    @TempDir
+    private Path folder;
+
+    private final List<String> killed = new CopyOnWriteArrayList<>();
+    private TestGateway gateway;
+    private EmbeddedRedis redis;
+    private String operator;
+
+    @BeforeEach
+    void start() throws Exception {
+        redis = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp()).start();
+        gateway = TestGateway.start(folder.resolve("gateway"), settings(redis));
+        operator = gateway.operator();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        gateway.close();
+        redis.close();
+    }
+
+    @Test
+    void anOperatorKillsOnlyAProcessThatAllowsItAndSeesWhatWasLost() {
+        SurveyResponder victim = node("one", true, 0);
+        node("two", false, 0);
+
+        Eventually.equal("not-killable", () -> kill("two").code());
+        Eventually.equal(200, () -> kill("one").status());
+        Eventually.equal(List.of("one"), () -> killed.stream().distinct().toList());
+        assertThat(kill("one").code()).isEqualTo("conflict");
+
+        victim.close();
+        node("one", true, 3);
+
+        Eventually.equal("lost", () -> outcome().getString("state"));
+        assertThat(outcome().getJsonArray("increases").getJsonObject(0).getMap())
+                .containsEntry("process", "one")
+                .containsEntry("count", 3);
+    }
+
+    private static Map<String, String> settings(EmbeddedRedis redis) {
+        Map<String, String> settings = new HashMap<>(TestGateway.UNLIMITED);
+        settings.put("redis.url", redis.url());
+        return settings;
+    }
+
+    private SurveyResponder node(String name, boolean killable, int lost) {
+        PrometheusTelemetry telemetry = new PrometheusTelemetry();
+        telemetry.flow().lost(Stage.TICKS, lost);
+        long started = gateway.nowNanos.addAndGet(1_000) / 1_000;
+        ProcessReport.Self self =
+                new ProcessReport.Self(name, name + started, List.of("state"), "1", 1, started, killable);
+        SurveyResponder responder = new SurveyResponder(
+                gateway.caller,
+                self,
+                telemetry,
+                () -> Future.succeededFuture(Optional.empty()),
+                () -> killed.add(name));
+        responder.start(Optional.of(RedisAddress.parse(redis.url())));
+        return responder;
+    }
+
+    private TestGateway.Answer kill(String process) {
+        return gateway.call("POST", "/v1/system/kills", operator, JsonObject.of("process", process));
+    }
+
+    private JsonObject outcome() {
+        return gateway.call("GET", "/v1/system/kills", operator, null)
+                .json()
+                .getJsonArray("kills")
+                .getJsonObject(0)
+                .getJsonObject("outcome");
+    }
+}
