@@ -7,7 +7,7 @@ import { timeText } from '../console/values.ts';
 import { openDialog } from '../kit/dialog.ts';
 import { make } from '../shell/dom.ts';
 import type { Panel } from '../workspace/panel.ts';
-import { askToKill, failoverLine, killReport } from './kill.ts';
+import { askToKill, failoverLine, killBadge, killReport } from './kill.ts';
 import { keepLive, system } from './live.ts';
 import { stagesOf, type Member, type Stage } from './stages.ts';
 
@@ -21,7 +21,7 @@ export function mount(panel: Panel): void {
     const body = Object.assign(make('div', 'scroll'), { role: 'group', ariaLabel: 'Map of the system', tabIndex: 0 });
     panel.root.append(toolbar, body);
     keepLive(view, read, ([map, kills]) => {
-      render(summary(map), toolbar);
+      render([summary(map), kills.slice(0, 1).map(killBadge)], toolbar);
       render(content(map, kills), body);
     });
   });

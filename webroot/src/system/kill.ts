@@ -26,13 +26,19 @@ export async function askToKill(process: string, isSafe: boolean): Promise<void>
   }
 }
 
+/** The outcome of a kill in a few words. */
+export function killBadge({ process, outcome }: Kill): TemplateResult {
+  const [verdict, tone] = VERDICTS[outcome.state];
+  return html`<span class="badge ${tone}" role="status">Kill of ${process}: ${verdict}</span>`;
+}
+
 /** A kill with the counts of all streams. The newest one is open. */
 export function killReport({ process, user, time, outcome }: Kill, index: number): TemplateResult {
   const [verdict, tone] = VERDICTS[outcome.state];
   const back = outcome.restartMillis > 0 ? `, ready again after ${formatNanos(outcome.restartMillis * 1e6)}` : '';
   return html`<details class="system-kill" ?open=${index === 0}>
     <summary>
-      <b class=${tone} aria-live="polite">${verdict}</b> ${process}
+      <b class=${tone}>${verdict}</b> ${process}
       <span class="quiet">killed by ${user} at ${timeText(time)}${back}</span>
     </summary>
     <table class="table" aria-label="Messages from the kill of ${process} until the recovery">

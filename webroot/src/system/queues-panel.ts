@@ -11,10 +11,9 @@ import { count, keepLive, system } from './live.ts';
 const TONES = { queued: '', lost: 'down', dropped: 'warn', conflated: '' };
 
 const COLUMNS: readonly Column<MeterTotal>[] = [
-  { title: 'Meter', text: (row) => row.meter },
+  { title: 'Meter', wrap: true, text: (row) => row.meaning, cell: described },
   { title: 'Count', numeric: true, text: (row) => String(row.value), cell: (row) => count(row.value, TONES[row.kind]) },
   { title: 'Most in', text: busiest },
-  { title: 'Meaning', text: (row) => row.meaning, cell: (row) => html`<span class="quiet">${row.meaning}</span>` },
 ];
 
 export function mount(panel: Panel): void {
@@ -58,6 +57,12 @@ export function mount(panel: Panel): void {
     );
     return table.element;
   });
+}
+
+function described({ meter, meaning }: MeterTotal): unknown {
+  const [name = '', ...labels] = meter.split(' ');
+  return html`<span title=${meter}>${meaning}</span>
+    <span class="quiet">${[name.split('.')[0], ...labels].join(', ')}</span>`;
 }
 
 function busiest({ processes }: MeterTotal): string {

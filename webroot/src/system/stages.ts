@@ -41,7 +41,7 @@ function workOf({ name, state }: SystemProcess, group: string, map: SystemMap): 
     return [state === 'silent' ? 'No answer' : 'Not ready'];
   }
   if (group === 'exchange' && node !== undefined) {
-    return [node.leader ? 'Leader' : 'Follower', `at ${formatCount(node.sequence)}`];
+    return [node.leader ? 'Leader' : 'Follower', `#${formatCount(node.sequence)}`];
   }
   return partitions.length === 0
     ? ['Ready']

@@ -51,7 +51,7 @@ describe('the map of the system', () => {
 
     assert.deepEqual(lines, [
       'gateway all: Ready',
-      'exchange all: Leader, at 1,200',
+      'exchange all: Leader, #1,200',
       'state all: 2 partitions, lag 4',
       'state dead: No answer',
       'history past: Ready',

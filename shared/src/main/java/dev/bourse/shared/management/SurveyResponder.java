@@ -28,7 +28,7 @@ public final class SurveyResponder {
     private static final Logger LOG = LoggerFactory.getLogger(SurveyResponder.class);
 
     /** Time for the answer and the log to leave a process that is killed. */
-    private static final long KILL_DELAY_MILLIS = 100;
+    private static final long KILL_DELAY_MILLIS = 500;
 
     private final Vertx vertx;
     private final ProcessReport.Self self;
