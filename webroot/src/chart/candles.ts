@@ -70,7 +70,8 @@ export class CandleChart {
   private drawnBars = 0;
 
   constructor(until: AbortSignal) {
-    this.axis.applyOptions({ rightOffset: FREE_BARS, barSpacing: 8, minBarSpacing: 1 });
+    this.axis.applyOptions({ rightOffset: FREE_BARS, minBarSpacing: 1, maxBarSpacing: 60 });
+    this.axis.applyOptions({ barSpacing: 8 });
     this.candles.priceScale().applyOptions({ scaleMargins: { top: 0.14, bottom: 0.22 } });
     this.volumes.priceScale().applyOptions({ scaleMargins: { top: 0.85, bottom: 0 } });
     this.chart.subscribeCrosshairMove(({ logical }) => this.pointed.set(logical));
@@ -218,7 +219,7 @@ export class CandleChart {
   private markerOf({ start, direction, text, price }: Mark): SeriesMarker<UTCTimestamp> {
     const colours = palette.value;
     const isUp = direction === 'up';
-    const marker = { time: this.timeOf(start), shape: SHAPES[direction], text };
+    const marker = { time: this.timeOf(start), shape: SHAPES[direction], text: direction === 'flat' ? '' : text };
     return price === undefined
       ? {
           ...marker,

@@ -7,6 +7,8 @@ import { unitsOf } from '../market/scaled.ts';
 /** Bars of one request, and of a whole chart. */
 export const PAGE = 500;
 export const MOST_BARS = 10_000;
+/** Bars that fill a chart. */
+const SCREEN = 200;
 
 type CandleNumber = 'open' | 'high' | 'low' | 'close' | 'volume' | 'buyVolume' | 'sellVolume' | 'vwap';
 
@@ -39,8 +41,9 @@ export class ChartData {
     private readonly changed: (change: BarChange) => void,
   ) {}
 
+  /** A few bars are held back until the older ones are known, so that the chart does not jump. */
   get bars(): readonly BarTuple[] {
-    return this.series.all();
+    return this.isLoaded || this.series.length >= SCREEN ? this.series.all() : [];
   }
 
   apply(part: ChartPart): void {
@@ -54,7 +57,7 @@ export class ChartData {
     if (isFull) {
       this.series.keep(MOST_BARS);
     }
-    this.changed(isFull ? { kind: 'all' } : change);
+    this.changed(isFull || !this.isLoaded ? { kind: 'all' } : change);
   }
 
   /** Loads a page of older bars, unless one is in flight or there are no more. After a failure, ask again. */

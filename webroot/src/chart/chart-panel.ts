@@ -197,7 +197,11 @@ class ChartPanel {
     const choices = this.choices.value;
     const bars = content?.data.bars ?? [];
     this.showStatus();
-    const back = html`<button type="button" class="pill" @click=${() => chart.reveal()}>Back to now</button>`;
+    const reveal = (): void => {
+      chart.reveal();
+      chart.element.focus();
+    };
+    const back = html`<button type="button" class="pill" @click=${reveal}>Back to now</button>`;
     render(
       html`<div class="toolbar chart-tools">
           ${periodTools(choices, choose)} ${studyTool(choices, choose)} ${comparisonTool(choices, choose)}

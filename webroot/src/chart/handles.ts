@@ -8,6 +8,7 @@ import { spread, type Anchor, type Figure } from './figure.ts';
 import { Overlay } from './overlay.ts';
 
 const TAG_HEIGHT = 24;
+const LEGEND_HEIGHT = 22;
 /** Pixels that the pointer must move, so that a click changes no order. */
 const SLACK = 3;
 
@@ -85,7 +86,7 @@ export class Handles {
     const rows = spread(
       tags.map(({ anchor }) => this.chart.pointOf(anchor).y),
       TAG_HEIGHT,
-      TAG_HEIGHT / 2,
+      LEGEND_HEIGHT + TAG_HEIGHT / 2,
       height - TAG_HEIGHT / 2,
     );
     const template = (handle: Handle): unknown => {

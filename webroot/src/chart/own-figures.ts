@@ -3,7 +3,7 @@ import { directionTo, type Alert } from '../alerts/alert.ts';
 import { alerts, removeAlert, saveAlert } from '../alerts/service.ts';
 import { newClientId } from '../client-id.ts';
 import { isZero } from '../format/decimal.ts';
-import { formatDecimal } from '../format/number.ts';
+import { decimalsOf, formatDecimal, roundDecimal, withoutPadding } from '../format/number.ts';
 import { toast } from '../kit/toast.ts';
 import { preference } from '../shell/preferences.ts';
 import { figuresOfOrder, type Anchor, type Figure } from './figure.ts';
@@ -82,13 +82,15 @@ function ofAlert(alert: Alert, last: () => string): Figure {
 }
 
 function ofPosition(symbol: string): Figure[] {
-  const { quantity = '0', averagePrice: price } = trading.account.position(symbol) ?? {};
+  const { quantity = '0', averagePrice } = trading.account.position(symbol) ?? {};
+  const tickSize = trading.account.instrument(symbol)?.tickSize ?? '';
+  const price = averagePrice && withoutPadding(roundDecimal(averagePrice, decimalsOf(tickSize) + 2));
   return price === undefined || isZero(quantity)
     ? []
     : [
         {
           key: 'position',
-          label: `Average of ${formatDecimal(quantity)}`,
+          label: `Position ${formatDecimal(quantity)}`,
           tone: 'quiet',
           isDashed: true,
           anchors: [{ price }],

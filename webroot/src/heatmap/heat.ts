@@ -15,23 +15,21 @@ export class Heat {
   fill(trail: Trail, view: Viewport, brightness: number): void {
     const { columns, rows } = view;
     const sizes = this.sizes.length < columns * rows ? new Float64Array(2 * columns * rows) : this.sizes.fill(0);
-    let [sum, cells] = [0, 0];
+
     for (let column = 0; column < columns; column++) {
       const levels = trail.book(view.seconds.from + column)?.levels;
       for (let at = 0; levels !== undefined && at < levels.length; at += 2) {
         const row = view.rowOf(levels[at] as number);
         if (row >= 0 && row < rows) {
-          const before = sizes[row * columns + column] as number;
-          sizes[row * columns + column] = before + (levels[at + 1] as number);
-          sum += levels[at + 1] as number;
-          cells += before === 0 ? 1 : 0;
+          const cell = row * columns + column;
+          sizes[cell] = (sizes[cell] as number) + (levels[at + 1] as number);
         }
       }
     }
     this.sizes = sizes;
     this.columns = columns;
     this.rows = rows;
-    this.middle = cells === 0 ? 1 : (2 * sum) / cells / brightness;
+    this.middle = (2 * usualSize(sizes.subarray(0, columns * rows))) / brightness;
   }
 
   size(column: number, row: number): number {
@@ -54,4 +52,14 @@ export class Heat {
       pixels[cell] = shades[this.shade(this.sizes[cell] as number)] as number;
     }
   }
+}
+
+/** A mean of the sizes above 0. It is taken over their roots, so that a few large orders do not darken all others. */
+function usualSize(sizes: Float64Array): number {
+  let [sum, count] = [0, 0];
+  for (let cell = 0; cell < sizes.length; cell++) {
+    sum += Math.sqrt(sizes[cell] as number);
+    count += Math.sign(sizes[cell] as number);
+  }
+  return count === 0 ? 1 : (sum / count) ** 2;
 }

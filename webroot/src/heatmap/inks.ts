@@ -2,7 +2,7 @@ import { colourOf, translucent, type Palette } from '../kit/theme.ts';
 import { SHADES } from './heat.ts';
 
 /** Places of the colours `--heat-0` and so on in the scale. */
-const STOPS = [0, 0.2, 0.38, 0.52, 0.64, 0.76, 0.9];
+const STOPS = [0, 0.17, 0.35, 0.52, 0.66, 0.78, 0.95];
 const SPRITE = 64;
 
 /** Pictures that are drawn once for a theme, and copied in each frame. */

@@ -24,7 +24,7 @@ export interface Scene {
 }
 
 /** Smallest widths in pixels. They bound the number of shapes. */
-const CANDLE_WIDTH = 16;
+const CANDLE_WIDTH = 24;
 const BUBBLE_WIDTH = 7;
 
 /** The best bid and ask as steps. */

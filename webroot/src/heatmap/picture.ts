@@ -62,7 +62,7 @@ export class Picture {
   draw(context: CanvasRenderingContext2D, width: number, height: number, colours: Palette, look: Look): void {
     const { trail, heat } = this;
     const { scale, tick } = this.market;
-    const to = Math.max(this.end ?? trail.now + 1, trail.first + 1);
+    const to = this.end !== undefined && this.end > trail.first ? this.end : trail.now + 1;
     const from = to - Math.max(SHORTEST_SPAN, Math.min(look.span, to - trail.first));
     const wanted = rangeOf(trail, from, to, tick) ?? this.range;
     if (wanted === undefined) {

@@ -4,11 +4,10 @@ import { unitsOf } from '../market/scaled.ts';
 import { pack, secondOf, Trail } from './trail.ts';
 
 /** Limits of market data. */
-const PAST_LEVELS = 25;
 const PAST_BOOKS = 600;
 const PAST_TRADES = 4_096;
 /** Small pages appear sooner, and reading one does not hold up a frame. */
-const PAGE = 100;
+const PAGE = 75;
 
 /** Fills a trail with the past from REST and with the present from the stream, as long as that has no gap. */
 export class Recording {
@@ -57,7 +56,7 @@ export class Recording {
   }
 
   private async loadBooks(get: Get): Promise<void> {
-    const depth = Math.min(this.depth, PAST_LEVELS);
+    const { depth } = this;
     const levels = (side: OrderBook['bids']): Level[] =>
       side.map(({ price, quantity, orders }) => [
         unitsOf(price, this.scale.price),

@@ -43,7 +43,7 @@ export function pack(bids: readonly Level[], asks: readonly Level[]): PackedBook
 export class Trail {
   /** The newest second. */
   now = 0;
-  /** The oldest second with a book. */
+  /** The oldest second with orders. */
   first = Infinity;
 
   private readonly books = new Map<number, PackedBook>();
@@ -70,7 +70,7 @@ export class Trail {
   setBook(book: PackedBook, from = this.now, to = from + 1): void {
     for (let second = Math.max(from, this.oldest); second < to && second <= this.now; second++) {
       this.books.set(second, book);
-      this.first = Math.min(this.first, second);
+      this.first = book.levels.length === 0 ? this.first : Math.min(this.first, second);
     }
   }
 

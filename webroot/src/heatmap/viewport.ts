@@ -79,21 +79,14 @@ export class Viewport {
   }
 }
 
-/** The range with the best prices of these seconds and the levels around them. Undefined if all books are empty. */
+/** The range with the trades of these seconds, the last best prices, and the levels around them, if there are any. */
 export function rangeOf(trail: Trail, from: number, to: number, tick: number): PriceRange | undefined {
-  let [low, high] = [Infinity, -Infinity];
-  let newest: PackedBook | undefined;
-  for (let second = from; second < to; second++) {
-    const book = trail.book(second);
-    const best = book?.bid ?? book?.ask;
-    if (book !== undefined && best !== undefined) {
-      low = Math.min(low, best, book.ask ?? best);
-      high = Math.max(high, best, book.ask ?? best);
-      newest = book;
-    }
-  }
-  const margin = newest && Math.max(FEWEST_TICKS * tick, reachOf(newest), (high - low) / 10);
-  return margin === undefined ? undefined : { low: low - margin, high: high + margin };
+  const book = trail.book(to - 1);
+  const traded = [...trail.trading(from, to, 10).values()].flatMap(({ low, high }) => [low, high]);
+  const prices = [...traded, book?.bid, book?.ask].filter((price) => price !== undefined);
+  const [low, high] = [Math.min(...prices), Math.max(...prices)];
+  const margin = Math.max(FEWEST_TICKS * tick, book === undefined ? 0 : reachOf(book), (high - low) / 10);
+  return prices.length === 0 ? undefined : { low: low - margin, high: high + margin };
 }
 
 /** Uses the median distance of levels, so that one order far from the market does not shrink the picture. */

@@ -17,11 +17,14 @@ describe('the chart', () => {
   it('has periods, older bars, studies and comparison, all by keyboard', async () => {
     const { page } = await open({ path: '?panels=chart#AERO01/1m' });
     await expect(candles(page)).toHaveAccessibleName(/AERO01, candles of 1m, [5-8]\d\d bars/);
-    for (const key of [...'------', ...Array<string>(6).fill('ArrowLeft')]) {
-      await candles(page).press(key);
-    }
-    await expect(candles(page)).toHaveAccessibleName(/\d{4} bars/);
-    await page.keyboard.press(']');
+    const scrolled = async (): Promise<string | null> => {
+      await candles(page).press('-');
+      await page.keyboard.press('ArrowLeft');
+      return candles(page).getAttribute('aria-label');
+    };
+    await expect.poll(scrolled, { intervals: [20] }).toMatch(/\d{4} bars/);
+    await button(page, 'Back to now').press('Enter');
+    await candles(page).press(']');
     await expect(candles(page)).toHaveAccessibleName(/of 5m/);
     for (const period of ['1s', '1mo', '1h']) {
       await page.getByRole('radio', { name: period, exact: true }).press('Enter');
@@ -36,7 +39,7 @@ describe('the chart', () => {
     await expect(page.getByTitle('rsi_7')).toHaveText(/^\d+\.\d\d$/);
     await answer(page, 'Compare', 'aero02');
     await expect(page.locator(CHART).getByTitle('AERO02', { exact: true })).toHaveText(/\d\.\d\d$/);
-    await candles(page).hover({ position: { x: 1_200, y: 200 } });
+    await candles(page).hover({ position: { x: 1_100, y: 200 } });
     await expect(page.getByTestId('legend')).toContainText('Simulated');
     expect([...(await violations(page, CHART)), ...(await clipped(page, CHART))]).toEqual([]);
 
@@ -55,7 +58,7 @@ describe('the chart', () => {
     const bid = async (): Promise<string | undefined> => (await user.api.orders())[0]?.price;
     const { page } = await open({ path: `?panels=chart#${symbol}`, user });
     const order = page.getByRole('slider', { name: 'Buy 5' });
-    await expect(page.locator(CHART)).toContainText('Average of 3 at 101');
+    await expect(page.locator(CHART)).toContainText('Position 3 at 101');
     await expect(page.getByTestId('legend')).toContainText('C 101.00');
     await expect(candles(page)).toHaveAccessibleDescription(/: 1$/);
 

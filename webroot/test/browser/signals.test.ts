@@ -1,10 +1,13 @@
 import { describe, it } from 'node:test';
-import { expect, newStock, open, violations } from './harness/index.ts';
+import { expect, newStock, open, operator, violations } from './harness/index.ts';
 
 describe('signals', () => {
   it('stay under the pointer, are explained, and are marked on the chart by engine', async () => {
     const stock = await newStock();
     await stock.trade('100.10', 7);
+    const { api } = await operator();
+    const published = (): Promise<unknown> => api.call('GET', `/v1/analysis/states/${stock.symbol}`).catch(() => ({}));
+    await expect.poll(published).toMatchObject({ signals: [{ class: 'ABOVE' }] });
     const { page } = await open({ path: `?panels=signals,chart#${stock.symbol}` });
     const rows = page.locator('[data-panel=signals] tbody tr');
     const candles = page.locator('[data-panel=chart]').getByRole('img');

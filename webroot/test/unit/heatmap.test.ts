@@ -66,7 +66,7 @@ describe('the heat map', () => {
       [10, 20, 0],
     );
     assert.deepEqual(
-      [0, 30, 1e12].map((size) => heat.shade(size)),
+      [0, heat.sizeAt(0.5), 1e12].map((size) => heat.shade(size)),
       [0, 128, 255],
     );
   });

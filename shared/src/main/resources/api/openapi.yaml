@@ -1646,7 +1646,7 @@ paths:
       summary: Get the order book by price level
       description: >-
         No login needed for five levels. More levels need an access token or an entitlement key in the header Authorization. Without startTime
-        and endTime, the response has the current book. Otherwise it has past books with up to 25 levels. There is one for each second in
+        and endTime, the response has the current book. Otherwise it has past books with up to marketdata.past-levels levels. There is one for each second in
         which the book changed, as it was at the end of that second. The fields bids and asks are those of the newest one.
       security: []
       parameters:

@@ -30,7 +30,7 @@ import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
  */
 public final class MarketDataGroup extends ServiceGroup {
     private static final String NAME = "marketdata";
-    private static final int MAX_DEPTH = 50;
+    static final int MAX_DEPTH = 50;
     private static final int TRADE_BATCHES = 8_192;
 
     private final Source source;
@@ -94,7 +94,8 @@ public final class MarketDataGroup extends ServiceGroup {
                 NAME, MarketModel.LAYOUT, options.journal().isPresent() ? SnapshotOptions.none() : history.snapshots());
         OneToOneConcurrentArrayQueue<TradeBatch> trades = new OneToOneConcurrentArrayQueue<>(TRADE_BATCHES);
         LatestSnapshots latest = new LatestSnapshots(options.maxInstruments(), MAX_DEPTH, trades::offer);
-        MarketLimits limits = MarketLimits.DEFAULTS.withCalendar(history.calendar());
+        MarketLimits limits =
+                MarketLimits.DEFAULTS.withCalendar(history.calendar()).withLevels(history.levels());
         MarketReader.Sender sender;
         Supplier<MarketModel> markets;
         if (options.multicast().isPresent()) {

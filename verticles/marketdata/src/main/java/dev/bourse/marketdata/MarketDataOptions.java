@@ -1,6 +1,7 @@
 package dev.bourse.marketdata;
 
 import dev.bourse.exchange.follow.SnapshotOptions;
+import dev.bourse.marketdata.market.MarketLimits;
 import dev.bourse.marketdata.multicast.MulticastChannels;
 import dev.bourse.shared.calendar.TradingCalendar;
 import dev.bourse.shared.config.CalendarOptions;
@@ -40,8 +41,9 @@ public record MarketDataOptions(
      *
      * @param calendar {@code calendar}: trading calendar of daily, weekly and monthly candles
      * @param snapshots {@code marketdata.snapshot-folder}, {@code -interval}, {@code -outputs}: snapshots of the market
+     * @param levels {@code marketdata.past-levels}: levels on each side of a past book
      */
-    public record History(TradingCalendar calendar, SnapshotOptions snapshots) {}
+    public record History(TradingCalendar calendar, SnapshotOptions snapshots, int levels) {}
 
     /**
      * The limits for clients.
@@ -106,7 +108,10 @@ public record MarketDataOptions(
         Path folder = settings.path("marketdata.folder", Path.of("data", "marketdata"));
         Path snapshots = settings.path("marketdata.snapshot-folder", folder.resolve("snapshots"));
         return new History(
-                CalendarOptions.from(settings).calendar(), SnapshotOptions.from(settings, "marketdata", snapshots));
+                CalendarOptions.from(settings).calendar(),
+                SnapshotOptions.from(settings, "marketdata", snapshots),
+                settings.integer(
+                        "marketdata.past-levels", MarketLimits.DEFAULTS.levels(), 1, MarketDataGroup.MAX_DEPTH));
     }
 
     private static ClientLimits clients(Settings settings) {

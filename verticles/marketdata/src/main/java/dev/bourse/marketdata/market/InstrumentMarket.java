@@ -26,8 +26,6 @@ import java.util.Optional;
  * thread.
  */
 public final class InstrumentMarket {
-    /** Levels on each side of past books. */
-    public static final int HISTORY_LEVELS = 25;
 
     private final InstrumentDefinition definition;
     private final MarketBook book = new MarketBook();
@@ -35,6 +33,7 @@ public final class InstrumentMarket {
     private final TradeRing trades;
     private final DayStatistics day = new DayStatistics();
     private final BookHistory history;
+    private final int pastLevels;
     private final AuctionIndication auction = new AuctionIndication();
     private TradingPhase phase = TradingPhase.CLOSED;
     /** The price of the last trade, or a later price set by the exchange's operator. */
@@ -52,6 +51,7 @@ public final class InstrumentMarket {
         candles = new Candles(limits.candles(), limits.calendar());
         trades = new TradeRing(limits.trades());
         history = new BookHistory(limits.books());
+        pastLevels = limits.levels();
     }
 
     public InstrumentDefinition definition() {
@@ -185,7 +185,7 @@ public final class InstrumentMarket {
      */
     void touch(long outputNumber, long timeMicros) {
         if (timeMicros >= stepEnd) {
-            history.add(BookSnapshot.of(book, HISTORY_LEVELS, number, time));
+            history.add(BookSnapshot.of(book, pastLevels, number, time));
         }
         stepEnd = timeMicros - Math.floorMod(timeMicros, BookHistory.STEP_MICROS) + BookHistory.STEP_MICROS;
         number = outputNumber;

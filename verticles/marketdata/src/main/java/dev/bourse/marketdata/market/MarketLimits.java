@@ -11,12 +11,13 @@ import java.util.Map;
  * @param candles number of candles for each period
  * @param trades number of trades
  * @param books number of past books, one for each second in which the book changed
+ * @param levels levels on each side of a past book
  * @param calendar trading calendar of daily, weekly and monthly candles
  */
-public record MarketLimits(Map<Period, Integer> candles, int trades, int books, TradingCalendar calendar) {
+public record MarketLimits(Map<Period, Integer> candles, int trades, int books, int levels, TradingCalendar calendar) {
     /** The default limits, with continuous trading. */
     public static final MarketLimits DEFAULTS =
-            new MarketLimits(Candles.CAPACITIES, 4_096, 600, TradingCalendar.of(TradingCalendar.CONTINUOUS));
+            new MarketLimits(Candles.CAPACITIES, 4_096, 600, 10, TradingCalendar.of(TradingCalendar.CONTINUOUS));
 
     public MarketLimits {
         candles = Map.copyOf(candles);
@@ -24,6 +25,11 @@ public record MarketLimits(Map<Period, Integer> candles, int trades, int books, 
 
     /** These limits with another calendar. */
     public MarketLimits withCalendar(TradingCalendar other) {
-        return new MarketLimits(candles, trades, books, other);
+        return new MarketLimits(candles, trades, books, levels, other);
+    }
+
+    /** These limits with another number of levels. */
+    public MarketLimits withLevels(int other) {
+        return new MarketLimits(candles, trades, books, other, calendar);
     }
 }

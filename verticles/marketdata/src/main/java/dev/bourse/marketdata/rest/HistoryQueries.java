@@ -70,13 +70,6 @@ public final class HistoryQueries {
 
     Future<JsonObject> books(InstrumentDefinition of, Query query, int depth) {
         int limit = query.number("limit", 100);
-        if (depth > InstrumentMarket.HISTORY_LEVELS) {
-            throw Problem.of(
-                            ErrorCode.INVALID_PARAMETER,
-                            "Past books have " + InstrumentMarket.HISTORY_LEVELS + " levels, not " + depth)
-                    .field("depth")
-                    .allowed("1 to " + InstrumentMarket.HISTORY_LEVELS);
-        }
         return queryMarket(market -> {
                     BookHistory history = market(market, of).history();
                     boolean complete = query.from() >= market.completeSince()

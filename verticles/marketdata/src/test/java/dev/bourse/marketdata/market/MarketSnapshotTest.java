@@ -17,7 +17,7 @@ class MarketSnapshotTest {
     private static final int COMMANDS = 2_000;
     /** Small limits, so that history is overwritten often. */
     private static final MarketLimits LIMITS =
-            new MarketLimits(Map.of(Period.SECOND, 5, Period.MINUTE, 3), 20, 10, MarketLimits.DEFAULTS.calendar());
+            new MarketLimits(Map.of(Period.SECOND, 5, Period.MINUTE, 3), 20, 10, 10, MarketLimits.DEFAULTS.calendar());
 
     private static final MarketListener NO_LISTENER = new MarketListener() {};
 

@@ -66,6 +66,7 @@ public final class ParticipantsGroup implements Group {
     public void check(Settings settings) {
         if (ParticipantsOptions.from(settings).rate() > 0) {
             settings.provide("marketdata.open-depth", "true");
+            settings.provide("marketdata.past-levels", "50");
         }
     }
 
