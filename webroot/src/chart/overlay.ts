@@ -5,14 +5,14 @@ import type { Figure } from './figure.ts';
 
 type Paint = (context: CanvasRenderingContext2D, width: number, height: number) => void;
 
-/** Draws on the canvas of the candles: the shade of simulated history behind them, and the user's lines over them. */
+/** Draws on the canvas of the candles: the shade of simulated history, and the user's lines. */
 export class Overlay implements ISeriesPrimitive {
   /** Asks the chart to draw again. */
   redraw = (): void => {};
 
   private readonly views = [
-    layer('bottom', (...canvas) => this.shadeSimulated(...canvas)),
-    layer('normal', (context, width) => {
+    layer((context, width, height) => {
+      this.shadeSimulated(context, width, height);
       this.figures().forEach((figure) => this.drawLine(context, width, figure));
       this.drawn();
     }),
@@ -37,7 +37,7 @@ export class Overlay implements ISeriesPrimitive {
     const edge = Math.round(Math.min(width, this.chart.simulatedEdge()));
     if (edge > 0) {
       const { quiet, font } = palette.value;
-      context.fillStyle = translucent(quiet, 0.06);
+      context.fillStyle = translucent(quiet, 0.05);
       context.fillRect(0, 0, edge, height);
       context.fillStyle = translucent(quiet, 0.4);
       context.fillRect(edge, 0, 1, height);
@@ -66,9 +66,8 @@ export class Overlay implements ISeriesPrimitive {
   }
 }
 
-function layer(order: 'bottom' | 'normal', paint: Paint): IPrimitivePaneView {
+function layer(paint: Paint): IPrimitivePaneView {
   return {
-    zOrder: () => order,
     renderer: () => ({
       draw: (target) =>
         target.useMediaCoordinateSpace(({ context, mediaSize }) => paint(context, mediaSize.width, mediaSize.height)),

@@ -36,7 +36,7 @@ function bubble(colour: string): OffscreenCanvas {
   light.addColorStop(0.55, '#ffffff00');
   light.addColorStop(1, '#00000038');
   context.arc(centre, centre, centre - 2, 0, 2 * Math.PI);
-  for (const fill of [translucent(colour, 0.72), light]) {
+  for (const fill of [translucent(colour, 0.8), light]) {
     context.fillStyle = fill;
     context.fill();
   }

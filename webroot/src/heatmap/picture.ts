@@ -96,6 +96,7 @@ export class Picture {
     context.imageSmoothingEnabled = false;
     context.drawImage(this.cells.canvas, 0, view.rowY(0), view.width, view.rowY(view.rows) - view.rowY(0));
     context.imageSmoothingEnabled = true;
+    context.imageSmoothingQuality = 'medium';
     layers.drawProfile(scene);
     layers.drawQuotes(scene);
     if (look.candles) {

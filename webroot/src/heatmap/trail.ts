@@ -43,7 +43,7 @@ export function pack(bids: readonly Level[], asks: readonly Level[]): PackedBook
 export class Trail {
   /** The newest second. */
   now = 0;
-  /** The oldest second with orders. */
+  /** The oldest second with orders or trades. */
   first = Infinity;
 
   private readonly books = new Map<number, PackedBook>();
@@ -80,6 +80,7 @@ export class Trail {
       const second = secondOf(time);
       this.advance(second);
       if (second >= this.oldest) {
+        this.first = Math.min(this.first, second);
         const trade = { ...openAt(price), [aggressor]: { size, value: price * size } };
         this.trades.set(second, join(this.trades.get(second), trade));
       }
