@@ -30,6 +30,7 @@ const TEST_INPUTS = [
     'tsconfig.test.json',
     'tsconfig.tools.json',
     'test',
+    'tools',
     '../clients/typescript/package.json',
     '../clients/typescript/tsconfig.json',
     '../clients/typescript/test',
@@ -51,6 +52,13 @@ const STEPS = /** @type {Record<string, () => void>} */ ({
             npx('tsc', '-p', '../clients/typescript', '--noEmit');
             npm('run', '--silent', 'test');
         });
+    },
+    // For './bourse screenshots' and './bourse bench page'.
+    tool: () => {
+        const [name, ...options] = process.argv.slice(3);
+        modules();
+        npm('run', '--silent', 'test:compile');
+        run('node', [`target/test/webroot/tools/${name}.js`, ...options]);
     },
     // For developers: the page as it is now, in front of a running Bourse. The build runs these tests in LiveMarketIT.
     'browser-test': () => {

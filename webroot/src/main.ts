@@ -30,7 +30,7 @@ publish(() => ({
   ...feed.link.counters,
   connection: feed.link.health.phase,
   view: feed.view,
-  panels: offeredPanels().map(({ id }) => id),
+  panels: offeredPanels().map(({ id, title, group }) => ({ id, title, group })),
 }));
 mountStatus(byId('status'));
 void loadServices().then(start);
@@ -57,6 +57,7 @@ function showLayouts(workspace: Workspace): Layouts {
   const layouts = new Layouts(workspace, saved, configuration.value.trading ? 'Trade' : 'Watch');
   mountTips(byId('tips'), configuration.value);
   layouts.start(presetNamed(query.get('layout')));
+  saved.replaced.on(() => layouts.reload());
   mountLayouts(byId('layouts'), layouts);
   return layouts;
 }

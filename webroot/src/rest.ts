@@ -52,6 +52,10 @@ export interface Configuration {
   readonly orderBooks: boolean;
   /** Whether users can get a demo account with one click. */
   readonly demo: boolean;
+  /** Whether the market is simulated. */
+  readonly simulated?: boolean;
+  /** The instrument to show first. */
+  readonly featured?: string;
   /** A text that all users must see, such as the time of a restored exchange. */
   readonly notice?: string;
 }

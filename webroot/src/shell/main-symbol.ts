@@ -62,7 +62,7 @@ async function exists(symbol: string): Promise<boolean> {
 
 function selectFirst(): void {
   const { symbol } = mainGroup;
-  symbol.set((configuration.value as { featured?: string }).featured);
+  symbol.set(configuration.value.featured);
   const first = feed.rows({ search: '', sort: 'symbol', descending: false, offset: 0, limit: 1 }, (market) => {
     if (market.count > 0) {
       symbol.set(symbol.value ?? market.columns.symbol[0]);

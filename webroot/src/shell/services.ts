@@ -18,7 +18,7 @@ const STATUSES: Partial<Record<Phase, PanelStatus>> = {
   recovered: 'reconnected',
 };
 
-const offered = new Value<Configuration>({ trading: false, orderBooks: false, demo: false } as Configuration);
+const offered = new Value<Configuration>({ trading: false, orderBooks: false, demo: false });
 const named = new Value<ReadonlyMap<string, Company>>(new Map());
 
 /** The page's one connection to the analysis. */

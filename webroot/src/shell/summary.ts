@@ -17,7 +17,7 @@ function figures({ tradesPerSecond, index, best, worst }: Partial<Summary>): unk
   const simulated = html`<p class="summary-figure" title=${SIMULATED}>
     <small>Exchange</small><b class="warn">Simulated</b>
   </p>`;
-  return html`${(configuration.value as { simulated?: boolean }).simulated ? simulated : nothing}
+  return html`${configuration.value.simulated ? simulated : nothing}
     <p class="summary-figure">
       <small>Trades/s</small><span class="number">${tradesPerSecond?.toLocaleString('en-US') ?? '–'}</span>
     </p>

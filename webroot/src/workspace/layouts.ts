@@ -16,6 +16,8 @@ const SAVE_AFTER = 300;
 export class Layouts {
   readonly current = new Value('');
 
+  /** The layout that the address or the user has chosen since the page was loaded. */
+  private chosen: string | undefined;
   private screen: 'wide' | 'narrow' = 'wide';
   /** JSON of the workspace when it was last shown or saved. */
   private unchanged = '';
@@ -34,6 +36,7 @@ export class Layouts {
   }
 
   start(name: string | undefined): void {
+    this.chosen = name;
     this.workspace.isNarrow.watch(() => {
       this.save();
       this.show(this.current.value || (name ?? this.saved.value.current ?? this.standard));
@@ -45,21 +48,23 @@ export class Layouts {
     addEventListener('beforeunload', () => this.save());
   }
 
-  /** Shows the current layout as another user has saved it. */
+  /** Shows the layout of the user who has signed in or out, unless the workspace has it already. */
   reload(): void {
-    const name = this.current.value;
-    if (JSON.stringify(this.saved.value[this.screen]?.[name]) !== this.source) {
+    const name = this.chosen ?? this.saved.value.current ?? this.current.value;
+    if (name !== this.current.value || JSON.stringify(this.saved.value[this.screen]?.[name]) !== this.source) {
       this.show(name);
     }
   }
 
   choose(name: string): void {
+    this.chosen = name;
     this.save();
     this.show(name);
     this.saved.set({ ...this.saved.value, current: name });
   }
 
   saveAs(name: string): void {
+    this.chosen = name;
     const { wide, narrow } = this.without(name);
     this.saved.set({ current: name, wide: { ...wide, [name]: this.workspace.layout }, narrow });
     this.current.set(name);

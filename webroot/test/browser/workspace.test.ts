@@ -1,0 +1,101 @@
+import { describe, it } from 'node:test';
+import type { Page } from 'playwright-core';
+import { split, tabs } from '../../src/workspace/layout.ts';
+import { expect, NARROW, newUser, open, violations } from './harness/index.ts';
+import { choose, panel } from './harness/workspace.ts';
+
+/** Two light panels in place of the preset. */
+const storage = {
+  'bourse.layouts': JSON.stringify({ wide: { Trade: split(1, tabs(1, 'watchlist'), tabs(1, 'details')) } }),
+};
+
+describe('the workspace', () => {
+  it('resizes, maximises, docks and hides by keyboard, and keeps layout, theme and tips after a reload', async () => {
+    const { page } = await open({ storage });
+    const width = async (): Promise<number> => (await panel(page, 'details').boundingBox())?.width ?? 0;
+    await expect(page.locator('#tips li')).toHaveCount(3);
+    await page.getByText('Got it').press('Enter');
+    const before = await width();
+
+    await page.keyboard.press('Alt+j');
+    await expect(panel(page, 'details')).toBeFocused();
+    await page.keyboard.press('Control+Shift+ArrowRight');
+    await expect.poll(width).toBeGreaterThan(before + 30);
+
+    await page.keyboard.press('Alt+m');
+    await expect.poll(width).toBeGreaterThan(1400);
+    await expect.poll(() => requestedWindows(page)).toBe(0);
+    await page.keyboard.press('Alt+Shift+ArrowLeft');
+    await expect(page.getByRole('tablist')).toHaveCount(1);
+    await page.keyboard.press('Alt+Shift+ArrowDown');
+    await expect(page.getByRole('tablist')).toHaveCount(2);
+
+    await page.keyboard.press('t');
+    await choose(page, 'Appearance', 'Compact');
+    await page.reload();
+    await expect.poll(width).toBeGreaterThan(1400);
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
+    await expect(page.getByTestId('market-row').first()).toHaveCSS('height', '20px');
+    await expect(page.locator('#tips')).toBeHidden();
+
+    await page.keyboard.press('Alt+w');
+    await expect(page.getByRole('tab')).toHaveText(['Details']);
+    await page.keyboard.press('?');
+    await expect(page.getByRole('dialog')).toContainText('Maximise');
+    expect(await violations(page, 'dialog')).toEqual([]);
+  });
+
+  it("shows a user's layout in another browser", async () => {
+    const user = await newUser();
+    const { page } = await open({ storage, user });
+    const saved = async (): Promise<string> => JSON.stringify((await user.api.preferences.get('layouts')) ?? {});
+    await expect.poll(saved).toContain('details');
+
+    await choose(page, 'Add a panel', 'Market map');
+    await choose(page, 'Layouts', 'Save as…');
+    await page.getByLabel('Name', { exact: true }).fill('Morning');
+    await page.keyboard.press('Enter');
+    await expect.poll(saved).toContain('Morning');
+
+    const other = await open({ storage, user });
+    await expect(other.page.getByRole('radio', { name: 'Morning' })).toBeChecked();
+    await expect(panel(other.page, 'sectors')).toBeVisible();
+  });
+
+  it('shares the instrument among the panels of one colour, also with their own windows', async () => {
+    const { page } = await open({ path: '?panels=watchlist,details#AERO01' });
+    await expect(page.getByTestId('details-symbol')).toHaveText('AERO01');
+    await page.keyboard.press('Alt+j');
+    const [popup] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('Alt+o')]);
+    await expect(popup.getByTestId('details-symbol')).toHaveText('AERO01');
+    await page.getByTestId('link').last().click();
+    await page.getByRole('menuitemradio', { name: 'Yellow' }).click();
+
+    await page.locator('[data-symbol=AERO02]').click();
+
+    await expect(popup.getByTestId('details-symbol')).toHaveText('AERO02');
+    await expect(page).toHaveURL(/#AERO02/);
+    await expect(page.getByTestId('details-symbol')).toHaveText('AERO01');
+  });
+
+  it('shows one panel on a phone, explains the market, and says once that a symbol is unknown', async () => {
+    const messages: string[] = [];
+    const { page } = await open({ storage, viewport: NARROW });
+    await expect(page.getByTestId('summary')).toContainText(/Simulated.*Trades\/s\s*\d.*Best.*%.*Worst.*%/s);
+    await expect(page.locator('[data-panel]')).toHaveCount(1);
+    await page.getByRole('tab', { name: 'Details' }).click();
+    await expect.poll(() => requestedWindows(page)).toBe(0);
+
+    await page.exposeFunction('note', (text: string) => messages.push(text));
+    await page.evaluate(`new MutationObserver(([{ addedNodes }]) => addedNodes.forEach((toast) => note(toast.innerText)))
+      .observe(document.querySelector('.toasts'), { childList: true }); location.hash = 'NOSUCH'`);
+
+    await expect.poll(() => messages).toEqual(['No instrument has the symbol NOSUCH.']);
+    await expect(page).toHaveURL(/#AERO01/);
+    await expect(panel(page, 'details')).toContainText('VWAP');
+  });
+});
+
+function requestedWindows(page: Page): Promise<number> {
+  return page.evaluate(() => window.bourse.view.windows.length);
+}

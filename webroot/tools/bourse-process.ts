@@ -1,0 +1,64 @@
+import { spawn } from 'node:child_process';
+import { randomInt } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { createInterface } from 'node:readline';
+import type { Browser, Page } from 'playwright-core';
+import { launchChromium } from '../test/browser/harness/chromium.ts';
+
+const GROUPS = ['management', 'web', 'gateway', 'marketdata', 'analytics', 'history', 'reporting'];
+const PASSWORD_FILE = '.bourse/gateway/operator-password';
+
+export interface Session {
+  readonly browser: Browser;
+  readonly url: string;
+  readonly passwordFile: string;
+}
+
+/** Runs work with Chromium and a new Bourse in a temporary folder, or with the Bourse at BOURSE_SERVER. */
+export async function withBourse(
+  settings: readonly string[],
+  work: (session: Session) => Promise<void>,
+): Promise<void> {
+  const { BOURSE_SERVER: url, BOURSE_PASSWORD_FILE: passwordFile = join('..', PASSWORD_FILE) } = process.env;
+  const browser = await launchChromium();
+  try {
+    await (url === undefined ? withProcess(browser, settings, work) : work({ browser, url, passwordFile }));
+  } finally {
+    await browser.close();
+  }
+}
+
+/** Waits until the visible panels have their first data. */
+export async function untilLoaded(page: Page): Promise<void> {
+  await page.locator('[data-panel]').first().waitFor();
+  await page.locator('[data-panel][data-status=loading]').first().waitFor({ state: 'detached' });
+}
+
+async function withProcess(
+  browser: Browser,
+  settings: readonly string[],
+  work: (session: Session) => Promise<void>,
+): Promise<void> {
+  const folder = await mkdtemp(join(tmpdir(), 'bourse-page-'));
+  const ports = [...GROUPS.map((group) => `--${group}.port=0`), `--exchange.port=${randomInt(20_000, 30_000)}`];
+  // A supervised process ends with its standard input, so it cannot outlive this one.
+  const bourse = spawn(resolve('../bourse'), ['run', '--node.supervised=true', ...ports, ...settings], {
+    cwd: folder,
+    stdio: ['pipe', 'pipe', 'inherit'],
+  });
+  const ended = once(bourse, 'exit');
+  try {
+    const url = await new Promise<string>((found, failed) => {
+      createInterface(bourse.stdout).on('line', (line) => line.match(/http:\/\/[\w.]+:\d+/)?.forEach(found));
+      bourse.on('exit', (code) => failed(new Error(`Bourse ended with code ${code}`)));
+    });
+    await work({ browser, url, passwordFile: join(folder, PASSWORD_FILE) });
+  } finally {
+    bourse.stdin.end();
+    await ended;
+    await rm(folder, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,83 @@
+/* ./bourse screenshots: the pictures of the documents, or with --all those of every panel in every theme. */
+
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import type { Page } from 'playwright-core';
+import { Bourse } from '../../clients/typescript/src/bourse.ts';
+import { signIn } from '../test/browser/harness/sign-in.ts';
+import { choose, panelsOf, THEMES } from '../test/browser/harness/workspace.ts';
+import { untilLoaded, withBourse, type Session } from './bourse-process.ts';
+
+const { values } = parseArgs({ options: { all: { type: 'boolean' }, seconds: { type: 'string', default: '240' } } });
+
+await withBourse([], async (session) => {
+  console.log(`The market trades for ${values.seconds} s, which fills the heat map.`);
+  await sleep(Number(values.seconds) * 1_000);
+
+  const trader = await open(session);
+  await trade(trader, session.url);
+  await (values.all ? everyPanel(trader, false) : tradersPictures(trader));
+  await trader.close();
+
+  const operator = await open(session);
+  await signIn(operator, { name: 'operator', password: readFileSync(session.passwordFile, 'utf8').trim() });
+  await (values.all ? everyPanel(operator, true) : layoutPicture(operator, 'Operate', 'console'));
+});
+
+async function open({ browser, url }: Session): Promise<Page> {
+  const page = await browser.newPage({ baseURL: url, viewport: { width: 1680, height: 960 }, colorScheme: 'dark' });
+  await page.goto('/');
+  await page.getByRole('button', { name: 'Got it' }).click();
+  return page;
+}
+
+/** Opens a demo account with some positions and open orders. */
+async function trade(page: Page, url: string): Promise<void> {
+  const [answer] = await Promise.all([
+    page.waitForResponse(/\/v1\/demo/),
+    page.getByRole('button', { name: 'Try it' }).first().click(),
+  ]);
+  const { user, password } = await answer.json();
+  const bourse = new Bourse(url, { user, password });
+  const { instruments } = await bourse.call<{ instruments: { symbol: string }[] }>('GET', '/v1/instruments');
+  for (const { symbol } of instruments.filter((_, index) => index % 23 === 0).slice(0, 5)) {
+    const { bids } = await bourse.call('GET', `/v1/marketdata/orderBook/L2?symbol=${symbol}&depth=10`);
+    await bourse.buy(symbol, 30);
+    await bourse.buy(symbol, 20, { price: bids.at(-1).price });
+  }
+}
+
+async function tradersPictures(page: Page): Promise<void> {
+  await page.getByRole('tab', { name: 'Positions' }).click();
+  await save(page, '../docs/pictures/trade.png');
+  await layoutPicture(page, 'Order flow', 'order-flow');
+  await choose(page, 'Appearance', 'Light');
+  await layoutPicture(page, 'Watch', 'watch');
+}
+
+async function layoutPicture(page: Page, layout: string, name: string): Promise<void> {
+  await choose(page, 'Layouts', layout);
+  await save(page, `../docs/pictures/${name}.png`);
+}
+
+async function everyPanel(page: Page, ofOperator: boolean): Promise<void> {
+  await page.setViewportSize({ width: 800, height: 600 });
+  for (const { id } of await panelsOf(page, ofOperator)) {
+    await page.goto(`/?panel=${id}`);
+    for (const theme of THEMES) {
+      await choose(page, 'Appearance', theme);
+      await save(page, `target/screenshots/panels/${id}-${theme.toLowerCase().replaceAll(' ', '-')}.png`, 300);
+    }
+  }
+}
+
+async function save(page: Page, path: string, settleFor = 5_000): Promise<void> {
+  await untilLoaded(page);
+  await page.mouse.move(0, 0);
+  await sleep(settleFor);
+  await page.getByTestId('toast').first().waitFor({ state: 'detached' });
+  await page.screenshot({ path });
+  console.log(resolve(path));
+}
