@@ -4,6 +4,19 @@ import { budget } from './build/budget.mjs';
 /** Server for the development of the page: that of `./bourse run`, or BOURSE_SERVER. */
 const server = process.env['BOURSE_SERVER'] ?? 'http://127.0.0.1:8080';
 
+/** The page, and the panels that are in front at the first visit. */
+const FIRST_SCREEN = ['src/main.ts', ...['watchlist', 'details', 'ticket'].map((name) => `/${name}-panel.ts`)];
+
+/** Drops the themes that come with dockview, which are most of its styles. */
+const withoutDockThemes = {
+  postcssPlugin: 'without-dock-themes',
+  Rule(rule: { selectors: string[]; remove(): unknown }): void {
+    if (rule.selectors.every((selector) => /\.dockview-(theme|spaced)/.test(selector))) {
+      rule.remove();
+    }
+  },
+};
+
 export default defineConfig({
   base: './',
   define: { global: 'globalThis' },
@@ -16,7 +29,8 @@ export default defineConfig({
     license: { fileName: 'licenses.txt' },
     reportCompressedSize: false,
   },
-  plugins: [budget(600_000)],
+  css: { postcss: { plugins: [withoutDockThemes] } },
+  plugins: [budget(300_000, FIRST_SCREEN)],
   server: {
     fs: { allow: ['.', '../clients/typescript', '../docs/settings.md'] },
     proxy: {

@@ -1,43 +1,54 @@
-import { readdir, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
 /**
- * Fails the build if all files of the page together, each compressed with gzip, have more than `most` bytes.
+ * @typedef {object} BuiltFile the part of a chunk or an asset of Vite that the budget reads
+ * @property {string} [code]
+ * @property {string | Uint8Array} [source]
+ * @property {string[]} [moduleIds]
+ * @property {string[]} [imports]
+ * @property {{importedCss: Set<string>, importedAssets: Set<string>}} [viteMetadata]
+ */
+
+/**
+ * Fails the build if the first screen loads more than `most` bytes, with each file compressed by gzip.
  *
- * @param {number} most bytes
+ * @param {number} most
+ * @param {string[]} modules source files of the first screen. Their imports, styles and fonts count too
  * @returns {import('vite').Plugin}
  */
-export function budget(most) {
-    return {
-        name: 'budget',
-        apply: 'build',
-        async writeBundle(options) {
-            const { total, lines } = await weigh(String(options.dir));
-            const summary = `page: ${total.toLocaleString('en-US')} of ${most.toLocaleString('en-US')} bytes gzipped`;
-            if (total > most) {
-                this.error(`${summary}: ${(total - most).toLocaleString('en-US')} too many\n${lines.join('\n')}`);
-            }
-            console.log(`${summary}\n${lines.join('\n')}`);
-        },
-    };
+export function budget(most, modules) {
+    return { name: 'budget', writeBundle: (_, bundle) => console.log(checkBudget(bundle, most, modules)) };
 }
 
 /**
- * Returns the compressed size of all files below a folder.
- *
- * @param {string} folder
- * @returns {Promise<{total: number, lines: string[]}>} total in bytes, and a line for each file
+ * @param {Record<string, BuiltFile>} bundle
+ * @param {number} most
+ * @param {string[]} modules
+ * @returns {string} a line for the log
  */
-export async function weigh(folder) {
-    const files = (await readdir(folder, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
-    let total = 0;
+export function checkBudget(bundle, most, modules) {
+    const names = new Set(modules.map((module) => chunkOf(bundle, module)));
     const lines = [];
-    for (const file of files) {
-        const path = join(file.parentPath, file.name);
-        const bytes = gzipSync(await readFile(path), { level: 6 }).byteLength;
+    let total = 0;
+    for (const name of names) {
+        const { code, source, imports = [], viteMetadata: used } = bundle[name];
+        [...imports, ...(used?.importedCss ?? []), ...(used?.importedAssets ?? [])].forEach((next) => names.add(next));
+        const bytes = gzipSync(code ?? source ?? '').byteLength;
         total += bytes;
-        lines.push(`  ${String(bytes).padStart(7)}  ${file.name}`);
+        lines.push(`${String(bytes).padStart(9)}  ${name}`);
     }
-    return { total, lines: lines.sort().reverse() };
+    const summary = `page: the first screen has ${total} of ${most} bytes gzipped`;
+    if (total > most) {
+        throw new Error([summary, ...lines.sort().reverse()].join('\n'));
+    }
+    return summary;
+}
+
+/** @param {Record<string, BuiltFile>} bundle @param {string} module */
+function chunkOf(bundle, module) {
+    const name = Object.keys(bundle).find((file) => bundle[file].moduleIds?.some((id) => id.endsWith(module)));
+    if (name === undefined) {
+        throw new Error(`the budget names ${module}, which is no part of the page`);
+    }
+    return name;
 }

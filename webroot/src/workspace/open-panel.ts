@@ -165,7 +165,9 @@ export class OpenPanel implements Panel {
   }
 
   private showStatus(): void {
-    const [status, text] = this.ofConnection === 'ready' ? this.own : [this.ofConnection, TEXTS[this.ofConnection]];
+    const { own, ofConnection } = this;
+    const isUrgent = ofConnection === 'disconnected' || (ofConnection === 'stale' && own[0] !== 'empty');
+    const [status, text] = isUrgent || own[0] === 'ready' ? [ofConnection, TEXTS[ofConnection]] : own;
     this.element.dataset['status'] = status;
     setText(this.notice, text);
   }

@@ -71,7 +71,7 @@ export interface Panel {
   setting<T>(name: string, initial: T): Value<T>;
   /** Shows a state with a standard or given text, and sets `data-status`. `reconnected` ends by itself. */
   status(status: PanelStatus, text?: string): void;
-  /** Like `status`, for the state of a connection. It takes precedence unless it is `ready`. */
+  /** Like `status`, for the state of a connection. The panel shows the more urgent of the two. */
   connection(status: PanelStatus): void;
   /** Adds a key. Keys are off while the user types. */
   hotkey(hotkey: Hotkey): void;
