@@ -5,7 +5,11 @@ import { budget } from './build/budget.mjs';
 const server = process.env['BOURSE_SERVER'] ?? 'http://127.0.0.1:8080';
 
 /** The page, and the panels that are in front at the first visit. */
-const FIRST_SCREEN = ['src/main.ts', ...['watchlist', 'details', 'ticket'].map((name) => `/${name}-panel.ts`)];
+const FIRST_SCREEN = [
+  'src/main.ts',
+  'alerts/service.ts',
+  ...['watchlist', 'details', 'chart', 'book', 'orders', 'ticket', 'tape'].map((name) => `/${name}-panel.ts`),
+];
 
 /** Drops the themes that come with dockview, which are most of its styles. */
 const withoutDockThemes = {
@@ -28,6 +32,12 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     license: { fileName: 'licenses.txt' },
     reportCompressedSize: false,
+    chunkSizeWarningLimit: 1_000,
+    rolldownOptions: {
+      checks: { pluginTimings: false },
+      // One file loads faster and compresses better than many small ones that the panels share.
+      output: { codeSplitting: { groups: [{ name: 'page', tags: ['$initial'] }] } },
+    },
   },
   css: { postcss: { plugins: [withoutDockThemes] } },
   plugins: [budget(300_000, FIRST_SCREEN)],

@@ -39,13 +39,15 @@ async function trade(page: Page, url: string): Promise<void> {
     page.waitForResponse(/\/v1\/demo/),
     page.getByRole('button', { name: 'Try it' }).first().click(),
   ]);
-  const { user, password } = await answer.json();
-  const bourse = new Bourse(url, { user, password });
+  const headers = { authorization: `Bearer ${(await answer.json()).accessToken}` };
+  const buy = (order: object): Promise<unknown> =>
+    page.request.post('/v1/order', { headers, data: { side: 'buy', ...order }, failOnStatusCode: true });
+  const bourse = new Bourse(url);
   const { instruments } = await bourse.call<{ instruments: { symbol: string }[] }>('GET', '/v1/instruments');
   for (const { symbol } of instruments.filter((_, index) => index % 23 === 0).slice(0, 5)) {
     const { bids } = await bourse.call('GET', `/v1/marketdata/orderBook/L2?symbol=${symbol}&depth=10`);
-    await bourse.buy(symbol, 30);
-    await bourse.buy(symbol, 20, { price: bids.at(-1).price });
+    await buy({ symbol, orderType: 'market', quantity: '30' });
+    await buy({ symbol, orderType: 'limit', quantity: '20', price: bids.at(-1).price });
   }
 }
 

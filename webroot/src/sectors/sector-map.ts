@@ -16,6 +16,14 @@ export interface SectorMap {
 
 const TITLE_HEIGHT = 17;
 const MARGIN = 1.5;
+const SCALES = [0.0025, 0.005, 0.01, 0.02, 0.03, 0.05];
+const WIDEST_SCALE = 0.1;
+
+/** Returns the change with the strongest colour. At most a fifth of the stocks exceed it, so a calm day has colour too. */
+export function fullChange(stocks: readonly Stock[]): number {
+  const beyond = (limit: number): number => stocks.filter(({ change }) => Math.abs(change) > limit).length;
+  return SCALES.find((limit) => beyond(limit) <= stocks.length / 5) ?? WIDEST_SCALE;
+}
 
 /** Gives each sector a box, and divides it among its stocks. */
 export function arrange(stocks: readonly Stock[], width: number, height: number): SectorMap {

@@ -7,25 +7,25 @@ import { segments } from '../kit/controls.ts';
 import { holding } from '../kit/hold.ts';
 import { closeOn, poll } from '../kit/schedule.ts';
 import { translucent, type Palette } from '../kit/theme.ts';
+import { Value } from '../kit/value.ts';
 import { make, setText } from '../shell/dom.ts';
 import { lastPrice } from '../shell/last-price.ts';
 import { companies, feed, showFeedStatus } from '../shell/services.ts';
 import { moveCursor } from '../watchlist/geometry.ts';
 import type { Panel } from '../workspace/panel.ts';
-import { arrange, type SectorMap, type Stock } from './sector-map.ts';
+import { arrange, fullChange, type SectorMap, type Stock } from './sector-map.ts';
 import { tileAt, type Tile } from './treemap.ts';
 import './sectors.css';
 
 const COLOUR_EVERY = 1_000;
 const ARRANGE_EVERY = 30_000;
-/** The change with the strongest colour. */
-const FULL_CHANGE = 0.03;
 const AREAS = ['Turnover', 'Equal'] as const;
 const HINT = 'Colour shows the change since the open.';
 
 /** The most traded instruments by sector. Tiles are rearranged rarely, and never under the pointer. */
 export function mount(panel: Panel): void {
   const area = panel.setting<(typeof AREAS)[number]>('area', 'Turnover');
+  const full = new Value(fullChange([]));
   const toolbar = make('div', 'toolbar');
   const readout = make('p', 'sectors-readout number', HINT);
   const surface = new Surface('Market by sector', draw, panel.closed);
@@ -41,6 +41,7 @@ export function mount(panel: Panel): void {
     if (shape !== arranged.shape || (isDue && !isHeld.value)) {
       const weighed = [...stocks.values()].map((stock) => (area.value === 'Equal' ? { ...stock, weight: 1 } : stock));
       map = arrange(weighed, width, height);
+      full.set(fullChange(weighed));
       arranged = { shape, at: feed.time };
     }
     context.textBaseline = 'middle';
@@ -52,7 +53,7 @@ export function mount(panel: Panel): void {
     context.font = `500 10px ${colours.fontFamily}`;
     for (const tile of map.tiles) {
       const isMarked = tile === pointed || tile.item.symbol === panel.symbol.value;
-      drawTile(context, tile, stocks.get(tile.item.symbol) ?? tile.item, isMarked, colours);
+      drawTile(context, tile, stocks.get(tile.item.symbol) ?? tile.item, { isMarked, full: full.value }, colours);
     }
   }
 
@@ -90,16 +91,10 @@ export function mount(panel: Panel): void {
   });
   readout.ariaLive = 'polite';
   panel.root.append(toolbar, element, readout);
-  area.watch((value) => {
-    render(
-      html`<span class="quiet">Area</span
-        >${segments({ label: 'Area', options: AREAS, value, change: (next) => area.set(next) })}
-        <span class="gap"></span><small class="quiet">−3%</small><i class="sectors-scale"></i
-        ><small class="quiet">+3%</small>`,
-      toolbar,
-    );
-    surface.invalidate();
-  });
+  for (const setting of [area, full]) {
+    setting.watch(() => render(tools(area, full.value), toolbar));
+  }
+  area.watch(surface.invalidate);
   panel.status('loading');
   panel.whileVisible((until) => {
     const query = { search: '', sort: 'volume', descending: true, offset: 0, limit: MOST_ROWS } as const;
@@ -109,6 +104,15 @@ export function mount(panel: Panel): void {
     panel.symbol.watch(surface.invalidate, until);
     showFeedStatus(panel, until);
   });
+}
+
+function tools(area: Value<(typeof AREAS)[number]>, full: number): unknown {
+  return html`<span class="quiet">Area</span>
+    ${segments({ label: 'Area', options: AREAS, value: area.value, change: (next) => area.set(next) })}
+    <span class="gap"></span>
+    <small class="quiet">${formatPercent(-full)}</small>
+    <i class="sectors-scale"></i>
+    <small class="quiet">${formatPercent(full)}</small>`;
 }
 
 function stocksOf(market: MarketWindow): readonly Stock[] {
@@ -131,10 +135,10 @@ function drawTile(
   context: CanvasRenderingContext2D,
   { x, y, width, height }: Tile<Stock>,
   { symbol, change }: Stock,
-  isMarked: boolean,
+  { isMarked, full }: { readonly isMarked: boolean; readonly full: number },
   colours: Palette,
 ): void {
-  const strength = Math.min(1, Math.abs(change) / FULL_CHANGE);
+  const strength = Math.min(1, Math.abs(change) / full);
   const [left, top] = [Math.round(x), Math.round(y)];
   const box = [left, top, Math.round(x + width) - left - 1, Math.round(y + height) - top - 1] as const;
   context.fillStyle = translucent(

@@ -9,13 +9,13 @@ export const PRESETS: Readonly<Record<string, Layout>> = {
   ),
   Trade: split(
     1,
-    split(21, tabs(66, 'watchlist'), tabs(34, 'details', 'news', 'chat')),
+    split(20, tabs(66, 'watchlist'), tabs(34, 'details', 'news', 'chat')),
     split(
-      58,
-      split(66, tabs(66, 'chart', 'heatmap', 'depth'), tabs(34, 'book', 'ladder')),
-      tabs(34, 'signals', 'orders', 'positions', 'fills', 'balances', 'alerts', 'reports'),
+      60,
+      split(66, tabs(68, 'chart', 'heatmap', 'depth'), tabs(32, 'book', 'ladder')),
+      tabs(34, 'orders', 'positions', 'fills', 'balances', 'signals', 'alerts', 'reports'),
     ),
-    split(21, tabs(66, 'ticket'), tabs(34, 'trades')),
+    split(20, tabs(66, 'ticket'), tabs(34, 'trades')),
   ),
   'Order flow': split(
     1,
