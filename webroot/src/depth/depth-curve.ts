@@ -20,7 +20,8 @@ export function curveOf(bids: readonly Level[], asks: readonly Level[], tick: nu
     return undefined;
   }
   const distances = [...bids, ...asks].map(([price]) => Math.abs(price - middle)).sort((left, right) => left - right);
-  const reach = tick + Math.min(distances.at(-1) ?? 0, WIDEST * (distances[distances.length >> 1] ?? 0));
+  const limit = WIDEST * (distances[distances.length >> 1] ?? 0);
+  const reach = tick + Math.max(...distances.filter((distance) => distance <= limit));
   const near = (levels: readonly Level[]): Level[] =>
     cumulative(levels).filter(([price]) => Math.abs(price - middle) <= reach);
   const sides = { bids: near(bids), asks: near(asks) };

@@ -8,7 +8,7 @@ import type { DepthCurve } from './depth-curve.ts';
 export const SIZE_AXIS = 48;
 const PRICE_AXIS = 20;
 const PRICE_GAP = 170;
-const SIZE_GAP = 70;
+const SIZE_GAP = 110;
 const HEADROOM = 1.1;
 
 /** Draws one frame of the depth chart. */

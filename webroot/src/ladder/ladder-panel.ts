@@ -203,7 +203,10 @@ class Ladder {
     } else {
       const quantity = this.tools.quantity();
       if (quantity !== undefined) {
-        void trading.orders.place({ symbol, side, orderType: 'limit', price, quantity }, { confirm: this.mustAsk() });
+        void trading.orders.place(
+          { symbol, side, orderType: 'limit', price, quantity },
+          { confirm: !this.tools.isOneClick.value },
+        );
       }
     }
   }
@@ -229,13 +232,9 @@ class Ladder {
     for (const mark of carried) {
       if (market !== undefined && axis !== undefined && axis.rowOf(mark.price, mark.order.side) !== row) {
         const change = changeOf(mark, axis.priceOf(row), market.scale);
-        void trading.orders.replace(mark.order.id, change, { confirm: this.mustAsk() });
+        void trading.orders.replace(mark.order.id, change, { confirm: !this.tools.isOneClick.value });
       }
     }
-  }
-
-  private mustAsk(): boolean {
-    return !this.tools.isOneClick.value;
   }
 }
 

@@ -41,10 +41,7 @@ export class MarketStore {
     private readonly clock: Clock,
   ) {
     this.stream = source.stream({
-      connected: () => {
-        this.isAbsent = false;
-        void this.logIn();
-      },
+      connected: () => this.connected(),
       book: (message) => this.update(message.symbol, (each) => this.applyBook(each, message)),
       trades: (trades, symbol) => this.update(symbol, (each) => notify(each, each.market.addTrades(trades))),
       subscribed: (symbol) => this.update(symbol, (each) => this.loadTrades(each)),
@@ -189,6 +186,17 @@ export class MarketStore {
         this.enter(each, error instanceof Problem && error.code === 'unknown-instrument' ? 'live' : 'disconnected');
       }
     }
+  }
+
+  private connected(): void {
+    for (const each of this.watched.values()) {
+      if (this.isAbsent && !each.market.isListed) {
+        each.market.setListed(true);
+        this.enter(each, 'loading');
+      }
+    }
+    this.isAbsent = false;
+    void this.logIn();
   }
 
   private refused(each: Watched, { code }: Problem): void {

@@ -83,10 +83,10 @@ class LiveMarketIT {
                 command);
     }
 
-    /** Waits until the stock of the examples can be bought. */
+    /** Waits until the last of the stocks can be bought. */
     private static void awaitOffers() throws IOException, InterruptedException {
         shell(
-                Map.of("BOOK", address() + "/v1/marketdata/orderBook/L2?symbol=AERO01"),
+                Map.of("BOOK", address() + "/v1/marketdata/orderBook/L2?symbol=TRAN10"),
                 "for _ in $(seq 600); do curl -s \"$BOOK\" | grep -q 'asks\":.[^]]' && exit; sleep 0.2; done; exit 1");
     }
 

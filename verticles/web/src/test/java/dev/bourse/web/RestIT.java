@@ -140,6 +140,18 @@ class RestIT {
     }
 
     @Test
+    void anEndTimeSelectsOlderCandlesAndARealMarketInventsNothing() throws Exception {
+        JsonObject older =
+                valid("analysisCandles", get("/v1/analysis/candles/S00005?endTime=120000000&simulated=true"));
+
+        assertThat(older.getJsonArray("candles"))
+                .map(candle -> ((JsonObject) candle).getLong("start"))
+                .containsExactly(0L, 60_000_000L);
+        assertThat(valid("companies", get("/v1/analysis/companies")).getJsonArray("companies"))
+                .isEmpty();
+    }
+
+    @Test
     void anExplanationReportsAnotherResultAndAnUnknownSignalIsNotFound() throws Exception {
         String path = "/v1/analysis/signals/explanation?symbol=S00000&engine=range&time=0&sequence=";
 

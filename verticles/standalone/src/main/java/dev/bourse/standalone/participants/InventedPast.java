@@ -109,7 +109,7 @@ final class InventedPast implements Simulation {
         long close = course.applyAsLong(to);
         // A candle with a clear direction has more volume, most of it in that direction.
         double direction = (close - open) / (ticks.getMax() - ticks.getMin() + 1.0);
-        double sharesPerMilli = price.stock().isFeatured() ? 1 : 0.02;
+        double sharesPerMilli = price.stock().isFeatured() ? 0.6 : 0.02;
         double activity = (0.6 + Math.abs(direction)) * StrictMath.exp(0.6 * price.random(from));
         long volume = 1 + Math.round((to - from) * sharesPerMilli * activity);
         long bought = Math.round(volume * (0.5 + 0.2 * direction));

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -96,7 +96,6 @@ final class ParticipantScheduler {
         this.counts = counts;
         random = new SplittableRandom(seed);
         stocks.forEach(stock -> histories.add(new PriceHistory(stock)));
-        histories.forEach(history -> openings.add(new Opening(history, Strategy.opening(history.stock()))));
     }
 
     /** Returns the price histories of these stocks by symbol. */
@@ -113,10 +112,18 @@ final class ParticipantScheduler {
                 .add(new Participant(vertx, calls, credentials, strategy, histories(stocks), counts));
     }
 
-    void start() {
-        lastNanos = System.nanoTime();
-        forEach(Participant::connect);
-        timer = vertx.setPeriodic(TURN_MILLIS, fired -> takeTurns());
+    /** Starts trading in the stocks of whole sectors, whose participants have been added. */
+    void open(List<Stock> stocks) {
+        stocks.forEach(stock -> openings.add(new Opening(histories.get(stock.index()), Strategy.opening(stock))));
+        stocks.stream()
+                .map(Stock::sector)
+                .distinct()
+                .flatMap(this::participants)
+                .forEach(Participant::connect);
+        if (timer < 0) {
+            lastNanos = System.nanoTime();
+            timer = vertx.setPeriodic(TURN_MILLIS, fired -> takeTurns());
+        }
     }
 
     /** Changes the turns per second, 0 for none. */
@@ -126,11 +133,11 @@ final class ParticipantScheduler {
 
     void stop() {
         vertx.cancelTimer(timer);
-        forEach(Participant::close);
+        sectors.keySet().stream().flatMap(this::participants).forEach(Participant::close);
     }
 
-    private void forEach(Consumer<Participant> action) {
-        sectors.values().forEach(sector -> sector.values().forEach(traders -> traders.forEach(action)));
+    private Stream<Participant> participants(int sector) {
+        return sectors.getOrDefault(sector, Map.of()).values().stream().flatMap(List::stream);
     }
 
     private void takeTurns() {

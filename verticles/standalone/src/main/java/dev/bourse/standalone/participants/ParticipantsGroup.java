@@ -161,11 +161,13 @@ public final class ParticipantsGroup implements Group {
         repeated(() -> gateway.credentials("operator", Role.OPERATOR))
                 .compose(operator -> {
                     MarketSetup setup = new MarketSetup(opened, operator);
-                    return repeated(() -> setup.list(stocks)).compose(listed -> fundAll(setup, scheduler, stocks));
+                    // The sector of the featured stock trades while the others are still being listed.
+                    int first = Math.min(Stock.SECTOR, stocks.size());
+                    return open(setup, scheduler, stocks.subList(0, first))
+                            .compose(trading -> open(setup, scheduler, stocks.subList(first, stocks.size())));
                 })
                 .onSuccess(ready -> {
                     if (!stopped) {
-                        scheduler.start();
                         newsTimer = SimulatedNews.start(node, stocks, options.seed());
                         LOG.info("simulated participants trade {} stocks", stocks.size());
                     }
@@ -182,6 +184,19 @@ public final class ParticipantsGroup implements Group {
         return SETUP.call(Objects.requireNonNull(context).owner(), failure -> !stopped, step);
     }
 
+    private Future<Void> open(MarketSetup setup, ParticipantScheduler scheduler, List<Stock> stocks) {
+        if (stocks.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        return repeated(() -> setup.list(stocks))
+                .compose(listed -> fundAll(setup, scheduler, stocks))
+                .onSuccess(funded -> {
+                    if (!stopped) {
+                        scheduler.open(stocks);
+                    }
+                });
+    }
+
     private Future<Void> fundAll(MarketSetup setup, ParticipantScheduler scheduler, List<Stock> stocks) {
         List<Future<Void>> all = new ArrayList<>();
         for (int first = 0; first < stocks.size(); first += Stock.SECTOR) {
@@ -190,7 +205,9 @@ public final class ParticipantsGroup implements Group {
                 all.add(fund(setup, scheduler, OF_A_SECTOR.get(index), index, sector));
             }
         }
-        all.add(fund(setup, scheduler, Strategy.INVESTOR, 0, stocks.subList(0, 1)));
+        if (stocks.getFirst().isFeatured()) {
+            all.add(fund(setup, scheduler, Strategy.INVESTOR, 0, stocks.subList(0, 1)));
+        }
         return Future.all(all).mapEmpty();
     }
 
