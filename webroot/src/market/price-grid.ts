@@ -42,7 +42,7 @@ export class PriceGrid {
     private readonly panel: Panel,
     private readonly options: GridOptions,
   ) {
-    const titles = options.columns.map((title) => withRole('columnheader', make('div', 'caption', title)));
+    const titles = options.columns.map((title) => withRole('columnheader', make('div', 'quiet', title)));
     const head = withRole('row', make('div', '', ...titles));
     this.element = make('div', `price-grid ${options.className}`, head, withRole('rowgroup', this.body));
     Object.assign(this.element, { role: 'grid', ariaLabel: options.label, tabIndex: 0 });
