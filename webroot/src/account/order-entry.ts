@@ -143,7 +143,10 @@ export class OrderEntry {
       await this.account.refresh();
       const order = orderOf();
       if (this.account.ordersOf(symbol).length > 0) {
-        // Open orders hold shares or money, so a dry run is of no use before they are cancelled.
+        // Open orders hold shares or money. They stay if the order would be rejected for another reason.
+        await this.dryRun(order).catch(
+          (error: Problem) => error.code.startsWith('insufficient-') || Promise.reject(error),
+        );
         const text = `${describeOrder(order, '')} Your open orders in ${symbol} are cancelled first, stops included.`;
         if (!(await this.ask({ title: 'Confirm the order', text, action: SIDES[order.side], tone: order.side }))) {
           return false;

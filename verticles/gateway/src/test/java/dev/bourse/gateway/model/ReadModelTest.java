@@ -65,6 +65,24 @@ class ReadModelTest {
     }
 
     @Property(tries = 10)
+    void allProfitsAndFeesAddUpToTheChangeInValueOfAllShares(@ForAll long seed) {
+        ReadModelTest exchange = new ReadModelTest();
+        exchange.open();
+        exchange.trade(new Random(seed), 400);
+        exchange.send(exchange.writer.market().endDay(1));
+
+        ReadModel model = exchange.model(WIDE);
+        ListedInstrument acme = model.listed("ACME");
+        long sum = model.accountOf(0).balance(acme.quote()).total();
+        for (int account = 1; account <= ACCOUNTS; account++) {
+            Valuation valuation = model.accountOf(account).position(acme).valuation(acme);
+            sum += valuation.realisedProfit().add(valuation.unrealisedProfit()).longValueExact();
+            assertThat(valuation.dayProfit()).as("profit of the new day").isZero();
+        }
+        assertThat(sum).isEqualTo(ACCOUNTS * 1_000 * (acme.prices.last - acme.prices.first));
+    }
+
+    @Property(tries = 10)
     void theHistoryIsLimitedAndOpenOrdersAreAlwaysStored(@ForAll long seed) {
         ReadModelTest exchange = new ReadModelTest();
         exchange.open();
