@@ -7,14 +7,12 @@ import type { Fact } from './order-review.ts';
 /** Asks before a command is sent. After a warning, the focus starts on "Back". */
 export async function askTrader({ title, text, facts = [], warnings = [], action, tone }: Question): Promise<boolean> {
   const isRisky = warnings.length > 0 || tone === 'danger';
-  // A held key repeats. It opens the dialog, but must not answer it.
-  const pressed = (event: KeyboardEvent): unknown => event.repeat && event.key !== 'Tab' && event.preventDefault();
   const answer = await openDialog<boolean>(
     title,
     (close) =>
       html`<p class="account-question">${text}</p>
         ${review(facts, warnings)}
-        <div class="actions" @keydown=${pressed}>
+        <div class="actions" @keydown=${guardKeys}>
           <button type="button" class="button" ?autofocus=${isRisky} @click=${() => close(false)}>Back</button>
           <button
             type="button"
@@ -28,6 +26,15 @@ export async function askTrader({ title, text, facts = [], warnings = [], action
         </div>`,
   );
   return answer === true;
+}
+
+/** A key that is held down must not answer. Nor must a symbol and `Enter`, whose first letter was a hotkey. */
+function guardKeys(event: KeyboardEvent): void {
+  if (event.repeat && event.key !== 'Tab') {
+    event.preventDefault();
+  } else if (/^\w$/.test(event.key)) {
+    (event.currentTarget as Element).querySelector('button')?.focus();
+  }
 }
 
 export function review(facts: readonly Fact[], warnings: readonly string[]): unknown {

@@ -33,7 +33,6 @@ export interface Surroundings {
 }
 
 export interface EntryOptions {
-  readonly from?: Element;
   /** False for one-click trading. An order with a warning needs a confirmation nevertheless. */
   readonly confirm?: boolean;
   /** Shows an error in place of the notification. */
@@ -183,11 +182,9 @@ export class OrderEntry {
   }
 
   /** What the order would do now. Fails with the rejection of the exchange. */
-  async dryRun({ cancelOnDisconnect: _, ...order }: NewOrder): Promise<DryRun | undefined> {
-    const preview = await this.bourse
-      .preview(order as NewOrder)
-      .catch((error: Problem) => ([404, 405].includes(error.status) ? undefined : Promise.reject(error)));
-    if (preview?.accepted === false) {
+  async dryRun({ cancelOnDisconnect: _, ...order }: NewOrder): Promise<DryRun> {
+    const preview = await this.bourse.preview(order as NewOrder);
+    if (!preview.accepted) {
       const { status, code, detail, field } = preview.problem;
       throw new Problem(status, code, detail, { field });
     }

@@ -47,6 +47,7 @@ export function warningsOf(order: NewOrder, market: string | undefined, run?: Dr
       ? far('The limit', price, 'stop price', stop)
       : far(price ? 'The limit' : 'The expected price', price ?? numberOf(run?.averagePrice), 'market price', last),
     isReached ? `The market price of ${shown(last)} has already reached the stop price.` : '',
+    exitWarning(order, run),
     run === undefined || isZero(run.cancelledQuantity)
       ? ''
       : `Only ${formatDecimal(run.filledQuantity)} of ${formatDecimal(run.quantity)} can trade now. The rest is cancelled.`,
@@ -58,7 +59,8 @@ export function factsOf(order: NewOrder, instrument: Instrument, run: DryRun): r
   const money = (amount: Decimal): string =>
     `${formatDecimal(roundDecimal(text(amount), decimalsOf(run.value)))} ${instrument.quote}`;
   const open = decimal(run.remainingQuantity);
-  const price = open.units === 0n ? ZERO : numberOf(order.price ?? order['stopPrice']);
+  const dearerLeg = order.side === 'buy' ? order['stopLimitPrice'] : undefined;
+  const price = open.units === 0n ? ZERO : numberOf(dearerLeg ?? order.price ?? order['stopPrice']);
   const facts: Fact[] = order.amount === undefined ? [] : [['Quantity', formatDecimal(run.quantity)]];
   if (run.averagePrice !== undefined) {
     facts.push(['Trades now', `${formatDecimal(run.filledQuantity)} at ${formatAverage(run.averagePrice)}`]);
@@ -82,10 +84,10 @@ export function factsOf(order: NewOrder, instrument: Instrument, run: DryRun): r
   };
   const [gain, loss] = [resultAt('takeProfitPrice'), resultAt('stopLossPrice')];
   if (gain !== undefined) {
-    facts.push(['At take profit', money(gain)]);
+    facts.push(['Result at take profit', money(gain)]);
   }
   if (loss !== undefined) {
-    facts.push(['At stop loss', money(loss)]);
+    facts.push(['Result at stop loss', money(loss)]);
   }
   const ratio = gain && loss && gain.units > 0n && loss.units < 0n && average(gain, abs(loss), 1);
   return ratio ? [...facts, ['Reward to risk', `${shown(trimmed(ratio, 0))} : 1`]] : facts;
@@ -94,6 +96,12 @@ export function factsOf(order: NewOrder, instrument: Instrument, run: DryRun): r
 /** The higher fee of an instrument, as a part of the value. */
 export function feeRate({ makerFeeBps = 0, takerFeeBps = 0 }: Instrument): Decimal {
   return { units: BigInt(Math.max(makerFeeBps, takerFeeBps)), decimals: 4 };
+}
+
+function exitWarning(order: NewOrder, run: DryRun | undefined): string {
+  const [entry, loss, gain] = [run?.averagePrice, order['stopLossPrice'], order['takeProfitPrice']].map(numberOf);
+  const isOutside = entry && ((loss && compare(entry, loss) <= 0) || (gain && compare(entry, gain) >= 0));
+  return isOutside ? 'The expected price is outside the bracket, so the shares may be sold again at once.' : '';
 }
 
 function numberOf(value: unknown): Decimal | undefined {

@@ -9,7 +9,7 @@ import { trading } from './trading.ts';
 const { session } = trading;
 
 /** Asks for user and password. The page does not store the password. */
-export function openSignIn(_from?: Element): void {
+export function openSignIn(): void {
   let error: string | undefined;
   let isSending = false;
   void openDialog('Sign in', (close, update) => {

@@ -123,7 +123,7 @@ export function has(field: Field | Flag, draft: Draft): boolean {
     case 'minimumQuantity':
       return !hasStop && !timeInForce(draft).startsWith('fok') && !(draft.postOnly && rests);
     case 'postOnly':
-      return orderType === 'limit' && rests;
+      return orderType !== 'stop-limit' && rests;
     case 'cancelOnDisconnect':
       return rests || hasStop;
   }

@@ -29,7 +29,7 @@ const ESTIMATE_AGAIN = 3_000;
 interface Estimate {
   readonly order: string;
   readonly time: number;
-  readonly run?: DryRun | undefined;
+  readonly run?: DryRun;
   readonly rejection?: string;
 }
 
@@ -252,7 +252,8 @@ class Ticket {
     const { quantity, averagePrice, unrealisedProfit } = position;
     return html`<div class="ticket-position">
       <span class="number gap"
-        >You hold ${formatDecimal(quantity)}${averagePrice && ` at ${formatAverage(averagePrice)}`}
+        ><span class="quiet">Held</span>
+        ${formatDecimal(quantity)}${averagePrice && ` at ${formatAverage(averagePrice)}`}
         ${profit(unrealisedProfit)}</span
       >
       <button type="button" class="button" title="Shift+C" @click=${() => this.send(() => orders.close(symbol))}>

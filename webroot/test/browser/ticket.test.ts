@@ -87,7 +87,7 @@ describe('the ticket', () => {
     await send(
       page,
       { size: 'amount', amount: '1,100', takeProfitPrice: '108', stopLossPrice: '98' },
-      /At stop loss\s*−40.00 USD/,
+      /at stop loss\s*−40.00 USD/,
     );
     await ticket.getByRole('radio', { name: 'Buy' }).press('ArrowRight');
     await send(page, { kind: 'trailing', size: 'quantity', quantity: '5', trailingBps: '5' }, 'trails by 5.00 %');
@@ -104,13 +104,15 @@ describe('the ticket', () => {
     await page.keyboard.press('Shift+R');
     await confirm(page, /Sell 60 .* cancelled first/);
     await page.keyboard.press('Shift+C');
+    await expect(page.getByTestId('confirm-send')).toBeFocused();
+    await page.keyboard.type('HEM01');
+    await expect(page.getByRole('button', { name: 'Back' }), 'a typed symbol confirms nothing').toBeFocused();
     await confirm(page, 'Sell 70');
     expect(await user.api.positions()).toMatchObject([{ quantity: '0', openBuyQuantity: '0' }]);
   });
 
   it('places an order once despite a held key and a lost answer, and can cancel on disconnect', async () => {
     const { page, network, ticket, dialog, user } = await openTicket();
-    const prices = async (): Promise<unknown> => (await user.api.orders()).map(({ price }) => price);
     await enter(page, { quantity: '1,000', price: '90' });
     await page.keyboard.down('Enter');
     await expect(page.getByTestId('confirm-send')).toBeFocused();
@@ -126,14 +128,15 @@ describe('the ticket', () => {
     );
     await page.keyboard.press('Enter');
     await confirm(page, 'It is not known if the order was placed.');
-    expect(await prices()).toEqual(['90.00']);
+    expect(await user.api.orders()).toHaveLength(1);
 
     await ticket.getByText('More options').press('Enter');
     await ticket.getByLabel('Cancel on disconnect').press('Space');
     await send(page, { quantity: '1', price: '91' }, 'cancel on disconnect');
-    expect(await prices()).toEqual(['90.00', '91.00']);
     network.disconnect();
     await expect(ticket).toHaveAttribute('data-status', 'disconnected');
-    await expect.poll(prices).toEqual(['90.00']);
+    await expect
+      .poll(() => user.api.orders({ status: 'all' }))
+      .toMatchObject([{ status: 'new' }, { cancelReason: 'disconnected' }]);
   });
 });

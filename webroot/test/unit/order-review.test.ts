@@ -62,10 +62,15 @@ describe('the review of an order', () => {
     assert.deepEqual(Object.fromEntries(factsOf(bracket, AERO, RESTS)), {
       'Fee at most': '1.00 USD',
       Cost: '1,001.00 USD',
-      'At take profit': '97.90 USD',
-      'At stop loss': '−51.95 USD',
+      'Result at take profit': '97.90 USD',
+      'Result at stop loss': '−51.95 USD',
       'Reward to risk': '1.9 : 1',
     });
+  });
+
+  it('warns of a bracket that would end at once', () => {
+    assert.match(warnings({ ...BUY, stopLossPrice: '96' }, TRADES), /outside the bracket/);
+    assert.doesNotMatch(warnings({ ...BUY, stopLossPrice: '94', takeProfitPrice: '96' }, TRADES), /bracket/);
   });
 
   it('is exact beyond the digits of a float', () => {

@@ -167,6 +167,7 @@ class SequencerIT {
                 page.getJsonArray("executions"),
                 page.getLong("forgotten"),
                 positions.getJsonArray("positions").getJsonObject(0).getString("boughtValue"),
+                positions.getJsonArray("totals"),
                 positions.getLong("since"));
     }
 
