@@ -86,6 +86,11 @@ export function forNewInstrument(draft: Draft): Draft {
   return { ...draft, values: Object.fromEntries(kept) };
 }
 
+/** An order without a limit that must fill completely needs a quantity. */
+export function takesAmount(draft: Draft): boolean {
+  return has('price', draft) || !timeInForce(draft).startsWith('fok');
+}
+
 /** Whether this kind of order can have a field. */
 export function has(field: Field | Flag, draft: Draft): boolean {
   const { orderType } = KINDS[draft.kind];
@@ -97,7 +102,7 @@ export function has(field: Field | Flag, draft: Draft): boolean {
   switch (field) {
     case 'quantity':
     case 'amount':
-      return field === (isBudget ? 'quantity' : draft.size);
+      return field === (takesAmount(draft) ? draft.size : 'quantity');
     case 'price':
       return orderType === 'stop' ? isBuy : orderType !== 'market' && !isBudget;
     case 'stopPrice':
@@ -108,7 +113,7 @@ export function has(field: Field | Flag, draft: Draft): boolean {
     case 'trailingBps':
       return trails && field === draft.trail;
     case 'funds':
-      return isBudget || (orderType === 'market' && isBuy && draft.size === 'quantity');
+      return isBudget || (orderType === 'market' && isBuy && has('quantity', draft));
     case 'expireTime':
       return timeInForce(draft) === 'gtd';
     case 'bracket':

@@ -17,6 +17,7 @@ import {
   KINDS,
   sized,
   stepOf,
+  takesAmount,
   timeInForce,
   type Draft,
   type Faults,
@@ -51,6 +52,7 @@ export function ticketFields(form: Form): TemplateResult {
   const kinds = Object.entries(KINDS).map(([kind, { label }]) => [kind, label] as const);
   const lasts = times.map((time) => [time, TIMES_IN_FORCE[time]] as const);
   const sizes = Object.entries({ quantity: 'Shares', amount: instrument.quote });
+  const unit = takesAmount(draft) ? select('Unit', 'size', sizes, draft.size, (size) => change({ size })) : nothing;
   const trails = Object.entries({ trailingBps: 'Percent', trailingDistance: instrument.quote });
   return html`<div class="ticket-side">
       ${segments<Side>({ label: 'Side', options: sides, value: draft.side, change: (side) => change({ side }) })}
@@ -62,7 +64,7 @@ export function ticketFields(form: Form): TemplateResult {
     ${input(form, 'expireTime', 'Expires (UTC)')}
     <div class="ticket-row">
       ${input(form, 'quantity', 'Quantity')}${input(form, 'amount', 'Amount')}
-      ${isBudget ? input(form, 'funds', draft.side === 'buy' ? 'Highest cost' : 'Lowest proceeds') : select('Unit', 'size', sizes, draft.size, (size) => change({ size }))}
+      ${isBudget ? input(form, 'funds', draft.side === 'buy' ? 'Highest cost' : 'Lowest proceeds') : unit}
       ${input(form, 'price', orderType === 'stop' ? 'Highest price' : 'Limit')}
     </div>
     <div class="ticket-row">
@@ -70,7 +72,7 @@ export function ticketFields(form: Form): TemplateResult {
       ${has(draft.trail, draft) ? select('Trail in', 'trail', trails, draft.trail, (trail) => change({ trail })) : nothing}
       ${input(form, 'stopPrice', 'Stop price')}${input(form, 'stopLimitPrice', 'Limit after the stop')}
     </div>
-    ${isBudget ? nothing : percentages(form)}
+    ${takesAmount(draft) || draft.side === 'sell' ? percentages(form) : nothing}
     <div class="ticket-flags">${flag(form, 'bracket', 'Bracket')}${flag(form, 'postOnly', 'Post-only')}</div>
     <div class="ticket-row">
       ${input(form, 'takeProfitPrice', 'Take profit')}${input(form, 'stopLossPrice', 'Stop loss')}${input(form, 'stopLossLimitPrice', 'Loss limit')}

@@ -116,7 +116,8 @@ class Ticket {
 
   /** An order with the size of the draft, and none of its options. */
   private quickOrder(side: Side, kind: 'market' | 'limit'): void {
-    const { size, values } = this.draft;
+    const { values } = this.draft;
+    const size = has('amount', this.draft) ? 'amount' : 'quantity';
     const price = this.best(side) ?? '';
     if (kind === 'limit' && price === '') {
       this.showFaults({}, `The book has no ${side === 'buy' ? 'bid' : 'ask'}.`);
@@ -252,8 +253,8 @@ class Ticket {
     const { quantity, averagePrice, unrealisedProfit } = position;
     return html`<div class="ticket-position">
       <span class="number gap"
-        ><span class="quiet">Held</span>
-        ${formatDecimal(quantity)}${averagePrice && ` at ${formatAverage(averagePrice)}`}
+        ><span class="quiet">Own</span>
+        ${formatDecimal(quantity)}${averagePrice && ` at ${formatAverage(averagePrice)}`} ·
         ${profit(unrealisedProfit)}</span
       >
       <button type="button" class="button" title="Shift+C" @click=${() => this.send(() => orders.close(symbol))}>

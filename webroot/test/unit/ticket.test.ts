@@ -75,6 +75,11 @@ describe('the order ticket', () => {
     });
   });
 
+  it('takes an amount in place of the quantity, except for a market order that must fill completely', () => {
+    assert.ok(has('amount', draft({}, { kind: 'market', size: 'amount' })));
+    assert.ok(has('quantity', draft({}, { kind: 'market', size: 'amount', times: { market: 'fok' } })));
+  });
+
   it('remembers the time in force for each order type', () => {
     const of = (kind: Draft['kind']): string => timeInForce(draft({}, { kind, times: { limit: 'day' } }));
     assert.deepEqual([of('market'), of('limit'), of('stop-limit')], ['ioc', 'day', 'gtc']);

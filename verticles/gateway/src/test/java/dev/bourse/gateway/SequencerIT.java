@@ -167,7 +167,8 @@ class SequencerIT {
                 page.getJsonArray("executions"),
                 page.getLong("forgotten"),
                 positions.getJsonArray("positions").getJsonObject(0).getString("boughtValue"),
-                positions.getJsonArray("totals"),
+                positions.getJsonArray("totals").getJsonObject(0).getString("realisedProfit"),
+                positions.getJsonArray("totals").getJsonObject(0).getString("equity"),
                 positions.getLong("since"));
     }
 
