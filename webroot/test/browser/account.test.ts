@@ -67,7 +67,7 @@ describe('the panels of the account', () => {
       '2,600.00',
       '+50.00',
       '+10.00',
-      '+60.00',
+      /^(\+60|0)\.00$/, // The trading day can end during the test.
       '0.00',
     ]);
     await expect(panel('fills').locator('tbody tr')).toContainText(['520.00', '2,060.00', '1,000.00']);

@@ -45,4 +45,13 @@ describe('the session of the page', () => {
     await signIn(page, staff);
     await expect(page.locator('[data-panel=balances]')).toContainText('An operator has no account.');
   });
+
+  it('is not offered by a server without a gateway', async () => {
+    const { page } = await open({
+      path: '?panels=watchlist,ticket',
+      prepare: ({ page }) => page.route('**/config.json', (route) => route.fulfill({ json: { trading: false } })),
+    });
+    await expect(page.locator('[data-panel=watchlist]')).toHaveAttribute('data-status', 'ready');
+    await expect(page.getByRole('button', { name: 'Sign in' })).toHaveCount(0);
+  });
 });
