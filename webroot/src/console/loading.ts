@@ -89,10 +89,16 @@ export class RemoteTable<Row> {
     view: View,
     private readonly options: RemoteOptions<Row>,
   ) {
-    this.table = new DataTable({ ...options, tools: () => this.tools() });
+    // A text such as "All balances are equal" must not appear before the server has answered.
+    const shown = { ...options, empty: '', tools: () => this.tools() };
+    const show = (page: Page<Row>): void => {
+      shown.empty = options.empty ?? '';
+      this.show(page);
+    };
+    this.table = new DataTable(shown);
     view.panel.status('loading');
     outdated.on(() => (this.isAwaited = true), view.until);
-    this.reload = keepLoaded(view, { load: () => this.load(), show: (page) => this.show(page), every: options.every });
+    this.reload = keepLoaded(view, { load: () => this.load(), show, every: options.every });
   }
 
   /** Reads the first pages again, for example for another filter. */

@@ -68,6 +68,9 @@ function tableOf(view: View, name: string, report: Report, filter: Value<Filter>
           ${icon('download')}CSV
         </button>`,
     page: async (before) => {
+      if (name === 'tax' && report.fields.includes('account') && filter.value.account === '') {
+        throw new Problem(400, 'missing-field', 'Enter the account for this report.');
+      }
       const page = await get<Page<Row>>(`/v1/reports/${name}`, { ...query(PAGE), before });
       return { ...page, rows: page.rows.map((row, index) => ({ ...row, place: `${before} ${index}` })) };
     },

@@ -102,7 +102,7 @@ function details({
         Time: timeText(time),
         User: user,
         Role: role,
-        Credential: credential,
+        Credential: credential || undefined,
         Address: address,
         Status: status,
         Error: code,
