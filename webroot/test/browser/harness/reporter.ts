@@ -1,15 +1,21 @@
+import { appendFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { TestEvent } from 'node:test/reporters';
 import { stripVTControlCharacters } from 'node:util';
 
-/** Writes a line of JSON for each test and for each suite that fails by itself, then `end`. The Java build reads them. */
-export default async function* results(events: AsyncIterable<TestEvent>): AsyncGenerator<string> {
+const RESULTS = 'target/browser-tests.jsonl';
+
+/**
+ * Writes a line of JSON for each test and for each suite that fails by itself, then `end`. The Java build reads them.
+ * It writes the file itself, because Node.js does not flush the output of a reporter before a forced exit.
+ */
+export default async function* results(events: AsyncIterable<TestEvent>): AsyncGenerator<never> {
   const names: string[] = [];
   for await (const { type, data } of events) {
     if (type === 'test:start') {
       names.splice(data.nesting, Infinity, data.name);
     } else if (type === 'test:plan' && data.nesting === 0) {
-      yield 'end\n';
+      appendFileSync(RESULTS, 'end\n');
     }
     if (type !== 'test:pass' && type !== 'test:fail') {
       continue;
@@ -19,7 +25,8 @@ export default async function* results(events: AsyncIterable<TestEvent>): AsyncG
       const failure = error && stripVTControlCharacters((error.cause as Error | undefined)?.stack ?? error.message);
       const file = basename(data.file ?? '').replace(/\..*/, '');
       const name = [`${file}:`, ...names.slice(0, data.nesting + 1)].join(' ');
-      yield `${JSON.stringify({ file, name, skipped: data.skip ? String(data.skip) : undefined, failure })}\n`;
+      const skipped = data.skip ? String(data.skip) : undefined;
+      appendFileSync(RESULTS, `${JSON.stringify({ file, name, skipped, failure })}\n`);
     }
   }
 }

@@ -83,7 +83,7 @@ final class BrowserSuite {
                 "--test-reporter=spec",
                 "--test-reporter-destination=stdout",
                 "--test-reporter=" + HARNESS + "reporter.js",
-                "--test-reporter-destination=" + RESULTS,
+                "--test-reporter-destination=stderr",
                 "--test-force-exit",
                 HARNESS + "suite.js");
         node.command().addAll(files);

@@ -83,11 +83,11 @@ class LiveMarketIT {
                 command);
     }
 
-    /** Waits until the last of the stocks can be bought. */
+    /** Waits until the last of the simulated stocks can be bought. */
     private static void awaitOffers() throws IOException, InterruptedException {
         shell(
                 Map.of("BOOK", address() + "/v1/marketdata/orderBook/L2?symbol=TRAN10"),
-                "for _ in $(seq 600); do curl -s \"$BOOK\" | grep -q 'asks\":.[^]]' && exit; sleep 0.2; done; exit 1");
+                "for _ in $(seq 400); do curl -s \"$BOOK\" | grep -q 'asks\":.[^]]' && exit; sleep 1; done; exit 1");
     }
 
     private static void shell(Map<String, String> environment, String command)
