@@ -7,6 +7,7 @@ import io.aeron.archive.client.ArchiveException;
 import io.aeron.exceptions.AeronException;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -123,6 +124,8 @@ public final class OutputReader implements FollowedOutputs {
         consumer = newConsumer;
         delivered = 0;
         int fragments = current.poll(assembler, FRAGMENTS);
+        // The archive ends a session whose pings are not read.
+        Objects.requireNonNull(archive).controlResponsePoller().poll();
         long now = System.nanoTime();
         if (fragments > 0) {
             lastReceivedAt = now;

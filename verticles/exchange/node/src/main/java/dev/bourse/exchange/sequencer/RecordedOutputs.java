@@ -29,14 +29,14 @@ final class RecordedOutputs implements OutputSink {
     private static final int RESPONSES = 2002;
 
     private final Cluster cluster;
-    private final AeronArchive archive;
+    private final long archiveId;
     private final ExclusivePublication publication;
     private final long firstNew;
     private long recorded;
 
-    private RecordedOutputs(Cluster cluster, AeronArchive archive, ExclusivePublication publication, long firstNew) {
+    private RecordedOutputs(Cluster cluster, long archiveId, ExclusivePublication publication, long firstNew) {
         this.cluster = cluster;
-        this.archive = archive;
+        this.archiveId = archiveId;
         this.publication = publication;
         this.firstNew = firstNew;
         recorded = firstNew - 1;
@@ -44,18 +44,15 @@ final class RecordedOutputs implements OutputSink {
 
     /** Starts a recording at output {@code next}, or after the last recorded output if that is later. */
     static RecordedOutputs start(Cluster cluster, long next, int termBytes) {
-        AeronArchive archive =
-                AeronArchive.connect(cluster.context().archiveContext().clone().controlResponseStreamId(RESPONSES));
-        try {
+        // The recording continues without this session.
+        try (AeronArchive archive =
+                AeronArchive.connect(cluster.context().archiveContext().clone().controlResponseStreamId(RESPONSES))) {
             long first = Math.max(next, firstUnrecorded(archive));
             ExclusivePublication publication = archive.addRecordedExclusivePublication(
                     OutputRecording.channel(first, termBytes), OutputRecording.STREAM);
-            RecordedOutputs outputs = new RecordedOutputs(cluster, archive, publication, first);
+            RecordedOutputs outputs = new RecordedOutputs(cluster, archive.archiveId(), publication, first);
             outputs.awaitConnected();
             return outputs;
-        } catch (RuntimeException failed) {
-            archive.close();
-            throw failed;
         }
     }
 
@@ -88,8 +85,8 @@ final class RecordedOutputs implements OutputSink {
      */
     @Override
     public void settle() {
-        CountersReader counters = archive.context().aeron().countersReader();
-        int counter = RecordingPos.findCounterIdBySession(counters, publication.sessionId(), archive.archiveId());
+        CountersReader counters = cluster.aeron().countersReader();
+        int counter = RecordingPos.findCounterIdBySession(counters, publication.sessionId(), archiveId);
         long deadline = System.nanoTime() + TIMEOUT_NANOS;
         while (counter < 0 || counters.getCounterValue(counter) < publication.position()) {
             if (counter < 0 || System.nanoTime() - deadline > 0) {
@@ -102,7 +99,6 @@ final class RecordedOutputs implements OutputSink {
     @Override
     public void close() {
         publication.close();
-        archive.close();
     }
 
     private void offerAgain(long firstResult, DirectBuffer buffer, int length) {
