@@ -57,9 +57,6 @@ final class Contingencies {
     private void followPrices(Instrument instrument) {
         PriceTriggers triggers = instrument.triggers();
         OrderBook book = instrument.book;
-        if (book.lastPrice() != OrderBook.NO_PRICE) {
-            triggers.traded(book.lastPrice());
-        }
         while (triggers.hasTrades()) {
             long low = triggers.low;
             long high = triggers.high;

@@ -38,6 +38,7 @@ final class ContingentOrders {
         order.options.set(options);
         if (options.isOco()) {
             instrument.triggers().awaitStop(order);
+            instrument.triggers().repeatLastTrade(instrument.book);
         } else if (options.isTrailing()) {
             instrument.triggers().awaitBetter(order, instrument.book.lastPrice());
         }

@@ -22,6 +22,13 @@ final class PriceTriggers {
         high = Math.max(high, price);
     }
 
+    /** Lets orders that are new, or that could not react in the previous phase, start from the last trade. */
+    void repeatLastTrade(OrderBook book) {
+        if (book.lastPrice() != OrderBook.NO_PRICE) {
+            traded(book.lastPrice());
+        }
+    }
+
     boolean hasTrades() {
         return low <= high;
     }

@@ -164,6 +164,9 @@ final class Settlement implements MatchListener {
         auctionQuantity = 0;
         state.markets.phaseChanged(instrument(), to);
         state.phases.changed(instrument(), to);
+        if (instrument().hasTriggers()) {
+            instrument().triggers().repeatLastTrade(instrument().book);
+        }
         boolean byBand = !incoming.takePhaseRequest();
         marketOutputs.phaseChanged(instrumentId, dev.bourse.exchange.protocol.Phase.get((short) to.code()), byBand);
     }

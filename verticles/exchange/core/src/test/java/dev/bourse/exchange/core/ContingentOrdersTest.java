@@ -87,6 +87,21 @@ class ContingentOrdersTest {
     }
 
     @Test
+    void aStopLegStillTriggersIfOtherStopsMoveThePriceAwayFirst() {
+        exchange.placeWith(ALICE, SELL, 5, 110, order -> order.ocoStopPrice(90).ocoLimitPrice(88));
+        exchange.phase(Phase.CLOSING_AUCTION);
+        trade(85);
+        exchange.sell(BOB, 1, 95);
+        exchange.place(
+                BOB, BUY, 1, 95, order -> order.orderType(OrderType.STOP_LIMIT).stopPrice(85));
+        exchange.phase(Phase.CLOSED);
+
+        exchange.phase(Phase.CONTINUOUS);
+
+        assertThat(exchange.openOrders(ALICE)).containsExactly("SELL 5 at 88");
+    }
+
+    @Test
     void aTrailingSellFollowsTheHighestPriceAndNeverFalls() {
         exchange.buy(BOB, 10, 50);
         trade(100);
