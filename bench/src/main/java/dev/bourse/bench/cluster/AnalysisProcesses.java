@@ -51,7 +51,9 @@ final class AnalysisProcesses implements AutoCloseable {
         AnalysisProcesses processes = new AnalysisProcesses("1g");
         try {
             processes.start("web", WebApplication.class, web);
-            processes.start("state", BeforeWeb.class, ticks(rate, instruments));
+            List<String> settings = new ArrayList<>(List.of("--cluster.join=true", "--log.file=logs/bench.log"));
+            settings.addAll(ticks(rate, instruments));
+            processes.start("state", BeforeWeb.class, settings);
             return processes;
         } catch (IllegalStateException notStarted) {
             processes.close();

@@ -53,7 +53,7 @@ public final class BrowsersBench {
         List<String> settings = List.of("--web.port=" + port, "--web.max-sockets=" + browsers);
         try (AnalysisProcesses processes = AnalysisProcesses.startForBrowsers(settings, rate, INSTRUMENTS);
                 SimulatedBrowsers load = new SimulatedBrowsers(port)) {
-            processes.awaitTicks(INSTRUMENTS);
+            processes.awaitTicks(4 * rate);
             JsonArray charted = instruments(port);
             for (int number = 0; number < browsers; number++) {
                 load.open(view(

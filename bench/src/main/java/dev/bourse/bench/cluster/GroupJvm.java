@@ -40,7 +40,7 @@ final class GroupJvm implements AutoCloseable {
                 group.close();
                 throw new IllegalStateException(name + " did not start within 300 s");
             }
-            Pause.millis(50);
+            Pause.millis(250);
         }
         return group;
     }

@@ -15,13 +15,14 @@ import java.util.function.Predicate;
  * Signals that arrive again, for example after a failover, are ignored. Used by one thread.
  */
 public final class SignalLog {
-    /** Number of signals in the log. */
+    /** Number of signals in the log, a power of two. */
     public static final int CAPACITY = 4096;
 
     /** Number of engines whose repeated signals are detected. Signals of further engines are always added. */
     private static final int ENGINES = 256;
 
     private final Signal[] ring = new Signal[CAPACITY];
+    private final int[] instrumentIds = new int[CAPACITY];
     /**
      * Maximum number of signals that wait for their instruments. Further ones replace the oldest, because some
      * instruments never appear.
@@ -47,6 +48,15 @@ public final class SignalLog {
     /** The signal with a number from {@link #oldest()} to before {@link #next()}. */
     public Signal get(long number) {
         return ring[(int) (number % CAPACITY)];
+    }
+
+    /** The first signal of an instrument from one number to before another one, which is returned if there is none. */
+    public long find(int instrument, long from, long to) {
+        long number = from;
+        while (number < to && instrumentIds[(int) number & (CAPACITY - 1)] != instrument) {
+            number++;
+        }
+        return number;
     }
 
     /**
@@ -92,6 +102,7 @@ public final class SignalLog {
         if (!isNew(signal, slot, market.instruments().size())) {
             return;
         }
+        instrumentIds[(int) (next % CAPACITY)] = signal.instrument();
         ring[(int) (next++ % CAPACITY)] = signal;
         market.signalClass(slot, signal.signalClass());
     }

@@ -1,6 +1,7 @@
 package dev.bourse.web.view;
 
 import dev.bourse.web.chart.Chart;
+import dev.bourse.web.market.SignalLog;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,13 +31,15 @@ public final class BrowserClient {
         this.connectedMillis = nowMillis;
     }
 
-    boolean hasChartOf(int instrument) {
+    /** Like {@link SignalLog#find}, for all instruments with a chart. */
+    long findCharted(SignalLog signals, long from, long to) {
+        long first = to;
         for (ShownChart shown : charts) {
-            if (shown.chart != null && shown.chart.instrument().id() == instrument) {
-                return true;
+            if (shown.chart != null) {
+                first = signals.find(shown.chart.instrument().id(), from, first);
             }
         }
-        return false;
+        return first;
     }
 
     /** A chart of the view. It has no bars if it is invalid or its symbol is unknown. */

@@ -154,17 +154,16 @@ final class FrameWriter {
             return;
         }
         long oldest = Math.max(client.signalNumber, signals.oldest());
-        long othersFrom = next - (client.signalsBegin ? MAX_SIGNALS : MAX_OTHER_SIGNALS);
-        long from = Math.max(oldest, othersFrom);
-        int count = (int) (next - from);
-        for (; from > oldest && count < MAX_SIGNALS; from--) {
-            count += client.hasChartOf(signals.get(from - 1).instrument()) ? 1 : 0;
-        }
+        long newest = Math.max(oldest, next - (client.signalsBegin ? MAX_SIGNALS : MAX_OTHER_SIGNALS));
+        long count = next - newest;
         out.field("signals").begin('[');
-        for (long number = from; number < next; number++) {
-            if (number >= othersFrom || client.hasChartOf(signals.get(number).instrument())) {
-                out.encoded(parts.signal(number));
-            }
+        long charted = client.findCharted(signals, oldest, newest);
+        for (; charted < newest && count < MAX_SIGNALS; count++) {
+            out.encoded(parts.signal(charted));
+            charted = client.findCharted(signals, charted + 1, newest);
+        }
+        for (long number = newest; number < next; number++) {
+            out.encoded(parts.signal(number));
         }
         out.end(']');
         long skipped = next - client.signalNumber - count;
