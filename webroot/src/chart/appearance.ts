@@ -36,7 +36,7 @@ export function candleOptions(colours: Palette): CandlestickSeriesPartialOptions
     downColor: colours.down,
     borderDownColor: colours.down,
     wickDownColor: colours.down,
-    priceLineStyle: LineStyle.Dotted,
-    priceLineColor: colours.accent,
+    priceLineVisible: false,
+    lastValueVisible: false,
   };
 }

@@ -3,6 +3,7 @@ import {
   createChart,
   createSeriesMarkers,
   HistogramSeries,
+  LineStyle,
   PriceScaleMode,
   type ISeriesPrimitive,
   type Logical,
@@ -63,6 +64,7 @@ export class CandleChart {
     priceLineVisible: false,
   });
   private readonly candles = this.chart.addSeries(CandlestickSeries);
+  private readonly last = this.candles.createPriceLine({ price: 0, lineStyle: LineStyle.Dotted });
   private readonly marks = createSeriesMarkers(this.candles, [], { autoScale: false });
   private readonly lines = new LineSet(this.chart, (start) => this.timeOf(start));
   private content: Content | undefined;
@@ -84,6 +86,7 @@ export class CandleChart {
     palette.watch((colours) => {
       this.chart.applyOptions(chartOptions(colours));
       this.candles.applyOptions(candleOptions(colours));
+      this.last.applyOptions({ color: colours.accent });
       if (this.content !== undefined) {
         this.drawAll(this.content);
       }
@@ -114,6 +117,12 @@ export class CandleChart {
       this.lines.update(bar, isOlder);
     }
     this.drawnBars = content.data.bars.length;
+  }
+
+  showLast(price: string): void {
+    if (Number(price) !== this.last.options().price) {
+      this.last.applyOptions({ price: Number(price) });
+    }
   }
 
   mark(marks: readonly Mark[]): void {

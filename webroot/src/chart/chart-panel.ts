@@ -76,7 +76,7 @@ class ChartPanel {
     during(this.showsSignals, (isOn, switched) => this.followSignals(isOn, switched), until);
     watchFigures(
       symbol,
-      () => this.last() ?? '0',
+      () => this.last(),
       (figures) => this.handles.show(figures),
       until,
     );
@@ -85,6 +85,7 @@ class ChartPanel {
       this.chart.tick =
         market.isListed && market.state !== 'loading' ? decimalText(market.tick, market.scale.price) : undefined;
 
+      this.chart.showLast(this.last());
       this.showStatus();
     });
     closeOn(until, stop);
@@ -111,6 +112,7 @@ class ChartPanel {
     const { data, period } = content;
     const title = `${this.symbol}, candles of ${period}`;
     this.chart.draw(content, change);
+    this.chart.showLast(this.last());
     if (this.drawn !== title && data.bars.length > 0) {
       this.drawn = title;
       this.chart.reveal();
@@ -132,10 +134,15 @@ class ChartPanel {
     this.refresh();
   }
 
-  private last(): string | undefined {
+  /** Bars arrive later than trades, so the last price is that of the other panels if it is known. */
+  private last(): string {
+    const market = markets.get(this.symbol);
+    if (market?.last !== undefined) {
+      return decimalText(market.last, market.scale.price);
+    }
     const { bars = [], scale } = this.content?.data ?? {};
     const newest = bars.at(-1);
-    return newest && scale && decimalText(newest[4], scale.price);
+    return newest && scale ? decimalText(newest[4], scale.price) : '0';
   }
 
   /** The period in the address belongs to one chart. If that is closed, the next new one takes it over. */
@@ -206,7 +213,7 @@ class ChartPanel {
       html`<div class="toolbar chart-tools">
           ${periodTools(choices, choose)} ${studyTool(choices, choose)} ${comparisonTool(choices, choose)}
           ${this.drawingTool(bars.length === 0)}
-          ${iconButton('bell', 'Add an alert', () => editAlert({ symbol: this.symbol, price: this.last() ?? '' }))}
+          ${iconButton('bell', 'Add an alert', () => editAlert({ symbol: this.symbol, price: this.last() }))}
           ${this.signalSwitches()}
         </div>
         <div class="chart-stage" ?data-waiting=${bars.length === 0}>

@@ -1,6 +1,6 @@
 import type { Period } from '../frame/wire.ts';
 
-export const PERIODS = ['1s', '5s', '1m', '5m', '15m', '1h', '1d', '1w', '1mo'];
+export const PERIODS = ['1s', '1m', '5m', '15m', '1h', '1d', '1w', '1mo'];
 /** The limit of the server. */
 export const MOST_STUDIES = 8;
 export const MOST_COMPARED = 3;

@@ -29,7 +29,7 @@ export class Heat {
     this.sizes = sizes;
     this.columns = columns;
     this.rows = rows;
-    this.middle = (2 * usualSize(sizes.subarray(0, columns * rows))) / brightness;
+    this.middle = (2.3 * usualSize(sizes.subarray(0, columns * rows))) / brightness;
   }
 
   size(column: number, row: number): number {
@@ -43,7 +43,7 @@ export class Heat {
 
   /** The size at a place of the scale, from 0 to below 1. */
   sizeAt(share: number): number {
-    return Math.round((this.middle * share) / (1 - share));
+    return (this.middle * share) / (1 - share);
   }
 
   /** Writes one pixel for each cell. */

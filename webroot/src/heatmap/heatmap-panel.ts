@@ -180,7 +180,7 @@ class HeatmapPanel {
           />
         </div>
         <div class="heatmap-stage">
-          ${this.surface.element}
+          ${picture?.backdrop.element} ${this.surface.element}
           <output class="heatmap-readout number" data-testid="readout" ?hidden=${!readout}>${readout}</output>
           ${picture?.end === undefined ? nothing : back}
         </div>`,

@@ -24,7 +24,7 @@ export class Inks {
   }
 }
 
-export function offscreen(width: number, height: number): OffscreenCanvasRenderingContext2D {
+function offscreen(width: number, height: number): OffscreenCanvasRenderingContext2D {
   return new OffscreenCanvas(width, height).getContext('2d') as OffscreenCanvasRenderingContext2D;
 }
 

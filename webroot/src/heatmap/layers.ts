@@ -25,7 +25,7 @@ export interface Scene {
 
 /** Smallest widths in pixels. They bound the number of shapes. */
 const CANDLE_WIDTH = 24;
-const BUBBLE_WIDTH = 7;
+const BUBBLE_WIDTH = 11;
 
 /** The best bid and ask as steps. */
 export function drawQuotes({ context, colours, view, trail }: Scene): void {
@@ -74,7 +74,7 @@ export function drawBubbles({ context, inks, view, trail }: Scene): void {
     .filter(({ flow }) => flow.size > 0)
     .sort((left, right) => right.flow.size - left.flow.size);
   const widest = Math.min(26, view.height / 16, view.width / 20);
-  const full = Math.max(bubbles[0]?.flow.size ?? 0, 16 * (bubbles[bubbles.length >> 1]?.flow.size ?? 0));
+  const full = Math.max(bubbles[0]?.flow.size ?? 0, 20 * (bubbles[bubbles.length >> 1]?.flow.size ?? 0));
   for (const { start, side, flow } of bubbles) {
     const radius = Math.max(1.5, widest * Math.sqrt(flow.size / full));
     const [x, y] = [view.x(start + step / 2), view.y(flow.value / flow.size)];
@@ -97,7 +97,8 @@ export function drawProfile({ context, colours, view, trail, heat, scale, axis }
   });
   context.fillStyle = colours.text;
   sizes.forEach((size, row) => {
-    const y = view.rowY(row + 0.5);
+    // A thin bar would strike out its label.
+    const y = view.rowY(1) - view.rowY(0) < 10 ? view.rowY(row) - 6 : view.rowY(row + 0.5);
     if (size > largest / 2 && room > 40 && y >= freeFrom && y < view.height - 6) {
       context.fillText(formatCompact(size, scale.size), view.width + 6, y);
       freeFrom = y + 12;
@@ -174,7 +175,7 @@ export function drawScale({ context, colours, inks, heat, scale }: Scene): void 
   context.fillStyle = colours.quiet;
   context.textAlign = 'center';
   for (const share of [0.15, 0.5, 0.85]) {
-    const size = Number(heat.sizeAt(share).toPrecision(2));
+    const size = Math.round(Number(heat.sizeAt(share).toPrecision(2)));
     context.fillText(formatCompact(size, scale.size), left + share * length, top + 15);
   }
 }

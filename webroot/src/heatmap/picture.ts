@@ -2,8 +2,9 @@ import { formatCompact, formatScaled } from '../format/number.ts';
 import { formatClock } from '../format/time.ts';
 import { translucent, type Palette } from '../kit/theme.ts';
 import type { InstrumentMarket } from '../market/instrument-market.ts';
+import { Backdrop } from './backdrop.ts';
 import { Heat } from './heat.ts';
-import { Inks, offscreen } from './inks.ts';
+import { Inks } from './inks.ts';
 import * as layers from './layers.ts';
 import type { Trail } from './trail.ts';
 import { rangeOf, steady, TIME_AXIS, Viewport, type PriceRange } from './viewport.ts';
@@ -19,8 +20,9 @@ export interface Look {
 
 export const SHORTEST_SPAN = 30;
 
-/** Lays out and draws the heat map of one trail. The map itself is one small image, which the canvas stretches. */
+/** Lays out and draws the heat map of one trail. */
 export class Picture {
+  readonly backdrop = new Backdrop();
   /** The geometry of the last drawing. */
   view: Viewport | undefined;
   cursor: { readonly x: number; readonly y: number } | undefined;
@@ -28,8 +30,6 @@ export class Picture {
   end: number | undefined;
 
   private readonly heat = new Heat();
-  private readonly cells = offscreen(1, 1);
-  private image = new ImageData(1, 1);
   private inks: Inks | undefined;
   private range: PriceRange | undefined;
 
@@ -84,18 +84,10 @@ export class Picture {
 
   private drawMap(scene: layers.Scene, look: Look): void {
     const { context, view, inks } = scene;
-    if (this.image.width !== view.columns || this.image.height !== view.rows) {
-      this.image = new ImageData(view.columns, view.rows);
-      Object.assign(this.cells.canvas, { width: view.columns, height: view.rows });
-    }
-    this.heat.paint(new Uint32Array(this.image.data.buffer), inks.shades);
-    this.cells.putImageData(this.image, 0, 0);
+    this.backdrop.paint(this.heat, inks.shades, view);
     context.save();
     context.rect(0, 0, scene.axis, view.height);
     context.clip();
-    context.imageSmoothingEnabled = false;
-    context.drawImage(this.cells.canvas, 0, view.rowY(0), view.width, view.rowY(view.rows) - view.rowY(0));
-    context.imageSmoothingEnabled = true;
     context.imageSmoothingQuality = 'medium';
     layers.drawProfile(scene);
     layers.drawQuotes(scene);

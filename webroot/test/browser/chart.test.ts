@@ -88,7 +88,11 @@ describe('the chart', () => {
     await expect(page.getByRole('slider', { name: 'Trend line' })).toHaveCount(2);
     await answer(page, 'Add an alert', '100.50');
     await expect(page.getByRole('slider', { name: 'Alert' })).toContainText('100.50');
-    await expect.poll(() => user.api.preferences.names()).toEqual(expect.arrayContaining(['alerts', 'drawings']));
+    for (const name of ['alerts', 'drawings']) {
+      await expect
+        .poll(async () => JSON.stringify((await user.api.preferences.get(name)) ?? {}))
+        .toContain(stock.symbol);
+    }
     await page.close();
 
     const { page: other } = await open({ path: '?panels=alerts#AERO01', user });
