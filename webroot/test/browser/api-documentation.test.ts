@@ -2,8 +2,9 @@ import { describe, it } from 'node:test';
 import { expect, open } from './harness/index.ts';
 
 describe('the documentation of the API', () => {
-  it('lists the calls, and makes one', async () => {
-    const { page } = await open({ path: 'docs/' });
+  it('is linked from the page, lists the calls, and makes one', async () => {
+    const { page } = await open({ path: '?panels=keys' });
+    await page.getByTestId('docs').click();
     await expect.poll(() => page.locator('.call').count()).toBeGreaterThan(60);
 
     const call = page.locator('[data-operation=analysisInstruments]');
