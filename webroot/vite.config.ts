@@ -1,4 +1,5 @@
-import { defineConfig } from 'vite';
+import { readFileSync } from 'node:fs';
+import { defineConfig, type Plugin } from 'vite';
 import { budget } from './build/budget.mjs';
 
 /** Server for the development of the page: that of `./bourse run`, or BOURSE_SERVER. */
@@ -21,6 +22,15 @@ const withoutDockThemes = {
   },
 };
 
+/** Vite collects the licenses of scripts only. */
+const fontLicense: Plugin = {
+  name: 'font-license',
+  generateBundle() {
+    const source = readFileSync('node_modules/@fontsource-variable/inter/LICENSE');
+    this.emitFile({ type: 'asset', fileName: 'font-license.txt', source });
+  },
+};
+
 export default defineConfig({
   base: './',
   define: { global: 'globalThis' },
@@ -40,7 +50,7 @@ export default defineConfig({
     },
   },
   css: { postcss: { plugins: [withoutDockThemes] } },
-  plugins: [budget(300_000, FIRST_SCREEN)],
+  plugins: [budget(300_000, FIRST_SCREEN), fontLicense],
   server: {
     fs: { allow: ['.', '../clients/typescript', '../docs/settings.md'] },
     proxy: {
