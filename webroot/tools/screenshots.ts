@@ -77,7 +77,7 @@ async function everyPanel(page: Page, ofOperator: boolean): Promise<void> {
 
 async function save(page: Page, path: string, settleFor = 5_000): Promise<void> {
   await untilLoaded(page);
-  await page.mouse.move(0, 0);
+  await page.mouse.click(0, 0);
   await sleep(settleFor);
   await page.getByTestId('toast').first().waitFor({ state: 'detached' });
   await page.screenshot({ path });

@@ -12,7 +12,11 @@ export function holding(element: HTMLElement): Readable<boolean> {
     isHeld.set(state.pointer || state.focus);
   };
   element.addEventListener('pointerenter', () => set('pointer', true));
-  element.addEventListener('pointerleave', () => set('pointer', false));
+  element.addEventListener('pointerleave', () => {
+    // A focused button that is removed sends no event.
+    state.focus &&= element.matches(':focus-within');
+    set('pointer', false);
+  });
   element.addEventListener('keydown', () => set('focus', true), { capture: true });
   element.addEventListener('focusin', ({ target }) => set('focus', (target as Element).matches(':focus-visible')));
   element.addEventListener('focusout', ({ relatedTarget }) => set('focus', element.contains(relatedTarget as Node)));

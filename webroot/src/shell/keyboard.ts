@@ -44,8 +44,8 @@ export class Keyboard {
           <p class="quiet">
             Bourse is open source under the Apache License 2.0. Charts are drawn by
             <a href="https://www.tradingview.com/" rel="noopener noreferrer">TradingView</a> Lightweight Charts™,
-            copyright (c) 2025 TradingView, Inc. See the <a href="./licenses.txt">licenses</a> of all libraries, that of the <a href="./font-license.txt">font</a>, and the
-            <a href="./docs/">API documentation</a>.
+            copyright (c) 2025 TradingView, Inc. See the <a href="./licenses.txt">licenses</a> of all libraries, that of
+            the <a href="./font-license.txt">font</a>, and the <a href="./docs/">API documentation</a>.
           </p>`,
     );
   }

@@ -26,7 +26,7 @@ describe('the watchlist', () => {
       await search.press('Enter');
       await expect(page).toHaveURL(address);
       await expect(search).toHaveValue('');
-      await expect(page.getByTestId('count')).toContainText('instruments');
+      await expect(page.getByTestId('count')).toContainText(/\d{3} instruments/);
     }
 
     await page.keyboard.press('End');
