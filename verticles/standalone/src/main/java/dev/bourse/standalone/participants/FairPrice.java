@@ -13,7 +13,7 @@ final class FairPrice {
     /** Live prices lack the waves of days and longer. So they stay within the price collar after any pause. */
     private static final int LIVE_WAVES = 14;
     /** These waves are higher for the featured stock, so that its price moves by about a tick a second. */
-    private static final int SHORT_WAVES = 9;
+    private static final int SHORT_WAVES = 13;
 
     private static final double[] HEIGHTS = IntStream.range(0, WAVES)
             .mapToDouble(wave -> 0.00013 * StrictMath.pow(2, 0.45 * wave))
@@ -64,7 +64,7 @@ final class FairPrice {
             long step = (long) Math.floor(position);
             double from = blended(wave, step);
             double height = from + (blended(wave, step + 1) - from) * (position - step);
-            sum += height * HEIGHTS[wave] * (stock.isFeatured() && wave < SHORT_WAVES ? 2.5 : 1);
+            sum += height * HEIGHTS[wave] * (stock.isFeatured() && wave < SHORT_WAVES ? 1.8 : 1);
         }
         return sum;
     }
