@@ -77,6 +77,7 @@ final class TradingLayout {
                 "http://127.0.0.1:" + settings.integer(upstream.group() + ".port", port, 1, 65_535)));
         values.put("data.feed", EXCHANGE);
         values.put("cluster.partitions", "16");
+        values.put("state.bars", "1s:600");
         // The nodes share their processors with all other processes.
         values.put("exchange.heartbeat-timeout", "2s");
         values.put("exchange.election-timeout", "1s");
