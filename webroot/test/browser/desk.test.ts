@@ -65,11 +65,11 @@ describe('the news', () => {
     await expect(items).toHaveCount(1);
     await page.mouse.move(0, 0);
     await expect(items).toHaveText([/Down again/, /Up/]);
+    expect([...(await violations(page)), ...(await clipped(page))]).toEqual([]);
 
     await page.getByRole('radio', { name: 'All' }).press('Enter');
     await expect(items.first()).toBeVisible();
     await picture(page, 'news');
-    expect([...(await violations(page)), ...(await clipped(page))]).toEqual([]);
     network.disconnect();
     await expect(page.locator('[data-status=disconnected]')).toBeVisible();
   });

@@ -196,7 +196,9 @@ class BridgeIT {
         unresponsive.frame(frame -> frame.containsKey("rows"));
         unresponsive.stopReading();
         good.frame(frame -> frame.containsKey("rows"));
-        for (int round = 2; round <= 20; round++) {
+        int round = 1;
+        while (cluster.count("web.frames.held") < 3 && round < 200) {
+            round++;
             for (int id = 0; id < 50; id++) {
                 cluster.publish(id, round, 20_000 + round);
             }
@@ -212,7 +214,7 @@ class BridgeIT {
         JsonObject next = unresponsive.frame(frame -> true);
         assertThat(next.getLong("sequence")).isEqualTo(16);
         assertThat(next.getLong("skipped")).isPositive();
-        assertThat(next.encode()).as("the newest values at once").contains(",20020,");
+        assertThat(next.encode()).as("the newest values at once").contains("," + (20_000 + round) + ",");
     }
 
     @Test

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
-import io.netty.handler.codec.http.websocketx.WebSocketFrameEncoder;
+import io.netty.handler.timeout.IdleStateHandler;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.net.impl.ConnectionBase;
@@ -26,7 +26,8 @@ final class WebSocketTransport implements Transport {
     WebSocketTransport(ServerWebSocket socket, HttpConnection connection) {
         this.socket = socket;
         this.channel = ((ConnectionBase) connection).channel();
-        this.behindEncoder = channel.pipeline().context(WebSocketFrameEncoder.class);
+        // Also behind the timer for idle connections, which listens to each write. Acknowledgements reset it.
+        this.behindEncoder = channel.pipeline().context(IdleStateHandler.class);
     }
 
     @Override
