@@ -54,7 +54,7 @@ public final class Bridge {
         this.clients = clients;
         this.limits = limits;
         this.clock = clock;
-        this.metrics = new WebMetrics(telemetry);
+        this.metrics = new WebMetrics(telemetry, open::get);
         telemetry.gauge("web.sockets", "open sockets of browsers", open::get);
     }
 

@@ -61,7 +61,7 @@ final class BridgeSocket implements FrameSink {
         metrics.frames.increment();
         metrics.frameBytes.add(envelope.length + length + 1L);
         if (ingestedNanos > 0) {
-            metrics.written.record(clock.nanos() - ingestedNanos);
+            metrics.written(clock, ingestedNanos);
         }
     }
 

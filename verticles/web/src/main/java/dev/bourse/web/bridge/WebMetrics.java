@@ -3,9 +3,13 @@ package dev.bourse.web.bridge;
 import dev.bourse.shared.telemetry.Counter;
 import dev.bourse.shared.telemetry.Hop;
 import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.shared.time.Clock;
+import java.util.function.IntSupplier;
 
 /** The counters of the browsers' sockets. */
 final class WebMetrics {
+    private static final int SOCKETS_PER_SAMPLE = 250;
+
     final Counter frames;
     final Counter delayed;
     final Counter frameBytes;
@@ -16,9 +20,12 @@ final class WebMetrics {
     final Counter neverAcknowledged;
     final Counter neverViewed;
     final Counter neverRead;
-    final Hop written;
+    private final Hop written;
+    private final IntSupplier sockets;
+    private int unsampled;
 
-    WebMetrics(Telemetry telemetry) {
+    WebMetrics(Telemetry telemetry, IntSupplier sockets) {
+        this.sockets = sockets;
         frames = telemetry.counter("web.frames", "frames sent to browsers");
         delayed = telemetry.counter("web.frames.held", "frames delayed by slow browsers");
         frameBytes = telemetry.counter("web.bytes", "characters written to sockets, all ASCII", "kind", "frame");
@@ -31,5 +38,13 @@ final class WebMetrics {
         neverViewed = telemetry.counter("web.cut", "sockets closed by the server", "reason", "never-viewed");
         neverRead = telemetry.counter("web.cut", "sockets closed by the server", "reason", "never-read");
         written = telemetry.hop("web.frame");
+    }
+
+    /** Records the latency of a frame. With many sockets it takes samples, which stand for the frames between them. */
+    void written(Clock clock, long ingestedNanos) {
+        if (++unsampled > sockets.getAsInt() / SOCKETS_PER_SAMPLE) {
+            written.record(clock.nanos() - ingestedNanos, unsampled, Hop.NO_PARTITION, 0);
+            unsampled = 0;
+        }
     }
 }
