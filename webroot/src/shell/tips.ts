@@ -11,7 +11,7 @@ export function mountTips(root: HTMLElement, { demo, trading }: Configuration): 
     : html`<b>Use the keyboard.</b> <kbd>?</kbd> lists all keys.`;
   render(
     html`<ol>
-        <li><b>Choose an instrument.</b> Click a row, or search with <kbd>/</kbd>.</li>
+        <li><b>Choose an instrument.</b> Click a row, or press <kbd>/</kbd>.</li>
         <li>${second}</li>
         <li><b>Arrange your desk.</b> Drag a tab, or try the layout “Order flow”.</li>
       </ol>
