@@ -94,7 +94,10 @@ public final class HttpListener {
     }
 
     private Future<HttpServer> listen(Router router) {
-        HttpServer server = vertx.createHttpServer(options).connectionHandler(connections);
+        HttpServer server = vertx.createHttpServer(options).connectionHandler(opened -> {
+            PingLimit.addTo(opened);
+            connections.handle(opened);
+        });
         return new DateHeader(clock)
                 .serve(server, router)
                 .listen()

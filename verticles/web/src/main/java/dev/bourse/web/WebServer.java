@@ -92,7 +92,10 @@ public final class WebServer extends VerticleBase {
         this.onInstrumentsAdded = onInstrumentsAdded;
         this.sortedRowsCache =
                 new SortedRowsCache(market, options.intervals().order().toMillis());
-        this.charts = new Charts(market, options.intervals().chart().toMillis());
+        this.charts = new Charts(
+                market,
+                options.intervals().chart().toMillis(),
+                options.sockets().charts());
         BrowserClients.Timing timing = new BrowserClients.Timing(
                 options.intervals().frame().toMillis(),
                 HEARTBEAT_MILLIS,

@@ -47,8 +47,9 @@ public final class Bridge {
      *
      * @param sockets open sockets, a further one is closed immediately
      * @param messages messages a second of one socket, with bursts of twice as many
+     * @param charts different charts of all sockets
      */
-    public record Limits(int sockets, int messages) {}
+    public record Limits(int sockets, int messages, int charts) {}
 
     public Bridge(BrowserClients clients, Limits limits, Clock clock, Telemetry telemetry) {
         this.clients = clients;

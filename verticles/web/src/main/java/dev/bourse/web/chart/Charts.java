@@ -24,16 +24,26 @@ public final class Charts {
 
     private final MarketView market;
     private final long refreshMillis;
+    private final int capacity;
     private final Map<Key, Chart> charts = new HashMap<>();
 
-    /** @param refreshMillis shortest time between two requests for one chart */
-    public Charts(MarketView market, long refreshMillis) {
+    /**
+     * @param refreshMillis shortest time between two requests for one chart
+     * @param capacity number of different charts
+     */
+    public Charts(MarketView market, long refreshMillis, int capacity) {
         this.market = market;
         this.refreshMillis = refreshMillis;
+        this.capacity = capacity;
     }
 
     /** A request to the owner of the instrument's state. */
     public record BarRequest(Chart chart, int limit) {}
+
+    /** Whether this chart is in use already, or one more fits. Ask before {@link #acquire}. */
+    public boolean hasRoomFor(Instrument instrument, BarSize period, List<Indicator> indicators) {
+        return charts.size() < capacity || charts.containsKey(new Key(instrument.id(), period, indicators));
+    }
 
     /** The chart, with one more user. Return it with {@link #release}. */
     public Chart acquire(Instrument instrument, BarSize period, List<Indicator> indicators) {

@@ -16,6 +16,13 @@ public final class BrowserClient {
     @Nullable
     PageView view;
 
+    /** The newest view, while it waits for {@link #debtMillis} to fall. */
+    @Nullable
+    PageView waitingView;
+
+    /** The cost of recent views. Time pays it off. */
+    long debtMillis;
+
     ShownWindow[] windows = {};
     ShownChart[] charts = {};
     long instrumentsVersion;

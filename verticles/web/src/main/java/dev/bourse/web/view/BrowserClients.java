@@ -1,6 +1,6 @@
 package dev.bourse.web.view;
 
-import dev.bourse.web.chart.Chart;
+import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.web.chart.Charts;
 import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.SignalLog;
@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * All clients of this process. They form {@link #TURNS} groups that are served in turn, which spreads the work over the
@@ -25,6 +24,11 @@ public final class BrowserClients {
 
     /** Number of signals in the first frame after a client started to display them. */
     private static final int FIRST_SIGNALS = FrameWriter.MAX_SIGNALS;
+
+    /** The cost of a sort or a chart that no other client has. */
+    private static final long COST_MILLIS = 100;
+
+    private static final long MAX_DEBT_MILLIS = 4_000;
 
     private final MarketView market;
     private final SignalLog signals;
@@ -64,13 +68,27 @@ public final class BrowserClients {
         return client;
     }
 
-    /** Changes the view of a client. Windows and charts that keep their ids continue with what they have received. */
+    /**
+     * Changes the view of a client. Windows and charts that keep their ids continue with what they have received. If
+     * the client has caused many new sorts and charts, the view waits.
+     */
     public void view(BrowserClient client, PageView view, long nowMillis) {
+        if (client.debtMillis > MAX_DEBT_MILLIS) {
+            client.waitingView = view;
+        } else {
+            client.waitingView = null;
+            show(client, view, nowMillis);
+        }
+    }
+
+    private void show(BrowserClient client, PageView view, long nowMillis) {
+        int shared = sortedRowsCache.size() + charts.size();
         ShownWindow[] windows = view.windows().stream()
                 .map(window -> acquire(client, window, nowMillis))
                 .toArray(ShownWindow[]::new);
         ShownChart[] shownCharts =
                 view.charts().stream().map(chart -> acquire(client, chart)).toArray(ShownChart[]::new);
+        client.debtMillis += COST_MILLIS * (sortedRowsCache.size() + charts.size() - shared);
         release(client);
         PageView before = client.view;
         if (before == null || !before.signals()) {
@@ -97,6 +115,7 @@ public final class BrowserClients {
             if (group.remove(client)) {
                 release(client);
                 client.view = null;
+                client.waitingView = null;
                 return;
             }
         }
@@ -120,13 +139,17 @@ public final class BrowserClients {
     }
 
     private void serve(BrowserClient client, long nowMillis) {
+        client.debtMillis = Math.max(0, client.debtMillis - timing.frame());
+        if (client.waitingView != null) {
+            view(client, client.waitingView, nowMillis);
+        }
         PageView view = client.view;
         if (view == null) {
             closeAfterTimeout(client, nowMillis - client.connectedMillis, Reason.NEVER_VIEWED);
             return;
         }
         if (client.instrumentsVersion != market.instrumentsVersion()) {
-            view(client, view, nowMillis);
+            show(client, view, nowMillis);
         }
         for (ShownWindow window : client.windows) {
             if (window.sorted != null) {
@@ -164,7 +187,7 @@ public final class BrowserClients {
     }
 
     private ShownChart acquire(BrowserClient client, PageView.ChartView view) {
-        ShownChart shown = new ShownChart(view, view instanceof PageView.Bars bars ? acquire(bars) : null);
+        ShownChart shown = view instanceof PageView.Bars bars ? acquire(bars) : new ShownChart(view, null);
         for (ShownChart before : client.charts) {
             if (before.view.equals(view) && before.chart == shown.chart) {
                 shown.sentVersion = before.sentVersion;
@@ -173,11 +196,16 @@ public final class BrowserClients {
         return shown;
     }
 
-    private @Nullable Chart acquire(PageView.Bars bars) {
+    private ShownChart acquire(PageView.Bars bars) {
         int slot = market.instruments().slot(bars.symbol());
-        return slot < 0
-                ? null
-                : charts.acquire(market.instruments().instrument(slot), bars.period(), bars.indicators());
+        if (slot < 0) {
+            return new ShownChart(bars, null);
+        }
+        Instrument instrument = market.instruments().instrument(slot);
+        return charts.hasRoomFor(instrument, bars.period(), bars.indicators())
+                ? new ShownChart(bars, charts.acquire(instrument, bars.period(), bars.indicators()))
+                : new ShownChart(
+                        new PageView.InvalidChart(bars.id(), "The server has too many charts (web.max-charts)"), null);
     }
 
     private void release(BrowserClient client) {

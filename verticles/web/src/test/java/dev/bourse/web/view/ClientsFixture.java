@@ -20,12 +20,13 @@ import org.junit.jupiter.api.BeforeEach;
 
 /** Clients of a market with 5,000 instruments, on a virtual clock. */
 abstract class ClientsFixture {
+    static final int MAX_CHARTS = 100;
     static final PageView.ChartView CHART = new PageView.Bars(7, "S00001", BarSize.MINUTE, List.of());
 
     final MarketView market = new MarketView();
     final SignalLog log = new SignalLog();
     final ConflatingBuffer updates = new ConflatingBuffer();
-    final Charts charts = new Charts(market, 1_000);
+    final Charts charts = new Charts(market, 1_000, MAX_CHARTS);
     final SortedRowsCache cache = new SortedRowsCache(market, 1_000);
     final BrowserClients clients =
             new BrowserClients(market, log, cache, charts, new BrowserClients.Timing(100, 1_000, 30_000, 5_000));
