@@ -98,6 +98,7 @@ export function has(field: Field | Flag, draft: Draft): boolean {
   const isBudget = timeInForce(draft) === 'fok-budget';
   const rests = RESTING.includes(timeInForce(draft));
   const hasStop = orderType !== 'limit' && orderType !== 'market';
+  const isSizedByBook = orderType === 'market' && draft.size === 'amount';
   const trails = draft.kind.startsWith('trailing');
   switch (field) {
     case 'quantity':
@@ -126,7 +127,7 @@ export function has(field: Field | Flag, draft: Draft): boolean {
     case 'displayQuantity':
       return rests && orderType !== 'oco';
     case 'minimumQuantity':
-      return !hasStop && !timeInForce(draft).startsWith('fok') && !(draft.postOnly && rests);
+      return !hasStop && !isSizedByBook && !timeInForce(draft).startsWith('fok') && !(draft.postOnly && rests);
     case 'postOnly':
       return orderType !== 'stop-limit' && rests;
     case 'cancelOnDisconnect':

@@ -112,7 +112,7 @@
             <validValue name="INVALID_QUANTITY" description="A quantity must be 1 to 2^40 lots">33</validValue>
             <validValue name="INVALID_STOP_PRICE" description="Stop orders need a stop price of 1 or more ticks. Other orders must not have one">34</validValue>
             <validValue name="INVALID_DISPLAY_QUANTITY" description="A displayed quantity must be 1 to the quantity of the order. Only orders that can rest can have one">35</validValue>
-            <validValue name="INVALID_MINIMUM_QUANTITY" description="A minimum quantity must be 1 to the quantity of the order. Stop and budget orders cannot have one">36</validValue>
+            <validValue name="INVALID_MINIMUM_QUANTITY" description="A minimum quantity must be 1 to the quantity of the order. Stop orders, budget orders and market orders for an amount cannot have one">36</validValue>
             <validValue name="INVALID_TIME_IN_FORCE" description="The order type does not allow the time in force">37</validValue>
             <validValue name="INVALID_EXPIRE_TIME" description="GTD orders need an expiry time after the time of the command. Other orders must not have one">38</validValue>
             <validValue name="INVALID_POST_ONLY" description="Only limit orders that can rest and have no minimum quantity can be post-only">39</validValue>

@@ -43,12 +43,18 @@ final class OptionAdmission {
             request.quantity = order.quantity;
             reason = order.quantity == 0 ? RejectReason.INVALID_ORDER_AMOUNT : reason;
         }
-        long exitLimit = Math.max(options.takeProfitPrice, options.stopLossLimitPrice);
-        return reason == RejectReason.NULL_VAL
-                        && order.quantity > 0
-                        && instrument.value(exitLimit, order.quantity) == Money.OVERFLOW
+        return reason;
+    }
+
+    /**
+     * Returns why the exit order of a bracket is too large, or NULL_VAL. Check it last. The quantity can come from the
+     * book, and an order that cannot trade anyway must not reveal iceberg orders.
+     */
+    static RejectReason checkExit(OrderIntent order, Instrument instrument) {
+        long limit = Math.max(order.options.takeProfitPrice, order.options.stopLossLimitPrice);
+        return instrument.value(limit, order.quantity) == Money.OVERFLOW
                 ? RejectReason.VALUE_OVERFLOW
-                : reason;
+                : RejectReason.NULL_VAL;
     }
 
     /** A buy costs at most the amount with its fee. A sell is worth at most the amount at its price, without fee. */

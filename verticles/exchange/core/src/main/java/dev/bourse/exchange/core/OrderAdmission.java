@@ -153,7 +153,12 @@ final class OrderAdmission {
                 && PriceChecks.isOutsideCollar(instrument.book, order.buy, order.price, order.stopPrice)) {
             reason = RejectReason.PRICE_COLLAR;
         }
-        return reason == RejectReason.NULL_VAL ? checkFunds(order, instrument, value) : reason;
+        if (reason == RejectReason.NULL_VAL) {
+            reason = checkFunds(order, instrument, value);
+        }
+        return reason == RejectReason.NULL_VAL && order.hasOptions
+                ? OptionAdmission.checkExit(order, instrument)
+                : reason;
     }
 
     /** Returns the value of the order in quote units without fee, or {@link Money#OVERFLOW}. */

@@ -35,6 +35,10 @@ public final class FieldChecks {
         if (options.amount != 0 && !isAmountValid(order)) {
             return RejectReason.INVALID_ORDER_AMOUNT;
         }
+        // The quantity comes from the book, so a comparison with it would reveal iceberg orders.
+        if (options.amount != 0 && order.isMarket() && order.minimumQuantity != 0) {
+            return RejectReason.INVALID_MINIMUM_QUANTITY;
+        }
         if (options.isOco()
                 && (order.type != OrderType.LIMIT || !order.timeInForce.rests() || order.displayQuantity != 0)) {
             return RejectReason.INVALID_OCO;

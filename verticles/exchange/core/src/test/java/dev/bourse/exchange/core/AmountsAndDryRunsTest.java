@@ -9,6 +9,7 @@ import static dev.bourse.exchange.protocol.Side.BUY;
 import static dev.bourse.exchange.protocol.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
@@ -17,6 +18,7 @@ import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.TimeInForce;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Orders for an amount of money, and dry runs. */
@@ -50,6 +52,38 @@ class AmountsAndDryRunsTest {
         exchange.placeWith(ALICE, SELL, 0, 0, order -> market(order).amount(1_149));
 
         assertThat(exchange.available(ALICE, ACME)).isEqualTo(1_000 - 12);
+    }
+
+    @Test
+    void rejectionsOfAnAmountDoNotRevealHiddenQuantity() {
+        exchange.place(BOB, BUY, 5_000, 100, order -> order.displayQuantity(10));
+
+        List<String> reasons = LongStream.of(5_000, 5_001)
+                .mapToObj(guess -> reason(exchange.placeWith(
+                        ALICE,
+                        SELL,
+                        0,
+                        0,
+                        order -> market(order).amount(900_000).minimumQuantity(guess))))
+                .toList();
+
+        assertThat(reasons).containsOnly("INVALID_MINIMUM_QUANTITY");
+    }
+
+    @Test
+    void theValueOfAnExitDoesNotRevealHiddenQuantity() {
+        exchange.place(BOB, SELL, 500, 100, order -> order.displayQuantity(10));
+
+        List<String> reasons = LongStream.of(499, 500)
+                .mapToObj(guess -> reason(exchange.placeWith(
+                        ALICE,
+                        BUY,
+                        0,
+                        0,
+                        order -> market(order).amount(900_000).funds(1).takeProfitPrice(Money.MAX / guess))))
+                .toList();
+
+        assertThat(reasons).containsOnly("INSUFFICIENT_FUNDS");
     }
 
     @Test
