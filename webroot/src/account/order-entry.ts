@@ -45,7 +45,7 @@ export interface EntryOptions {
  */
 export class OrderEntry {
   /** An order with an unknown outcome. If the user enters it again, it gets the same id, and is placed once. */
-  private unsettled: { readonly fields: string; readonly clientOrderId: string } | undefined;
+  private unsettled: { readonly key: string; readonly clientOrderId: string } | undefined;
 
   constructor(
     private readonly bourse: Bourse,
@@ -55,7 +55,7 @@ export class OrderEntry {
 
   place(order: NewOrder, options: EntryOptions = {}): Promise<boolean> {
     return this.attempt(options, async () => {
-      if (this.unsettled?.fields === JSON.stringify(order)) {
+      if (this.unsettled?.key === this.keyOf(order)) {
         return this.sendAgain(order, this.unsettled.clientOrderId);
       }
       return (await this.isConfirmed(order, options)) && this.send(order, randomId());
@@ -139,8 +139,13 @@ export class OrderEntry {
 
   private tradePosition(symbol: string, options: EntryOptions, orderOf: () => NewOrder): Promise<boolean> {
     return this.attempt(options, async () => {
-      await this.account.refresh();
-      const order = orderOf();
+      const { epoch } = this.bourse.session;
+      const currentOrder = async (): Promise<NewOrder> => {
+        await this.account.refresh();
+        this.requireSession(epoch);
+        return orderOf();
+      };
+      const order = await currentOrder();
       if (this.account.ordersOf(symbol).length > 0) {
         // Open orders hold shares or money. They stay if the order would be rejected for another reason.
         await this.dryRun(order).catch(
@@ -151,8 +156,9 @@ export class OrderEntry {
           return false;
         }
         await this.cancelOrders(symbol);
-        await this.account.refresh();
-        return this.place(orderOf(), { ...options, confirm: false });
+        // Fills before the cancellation can change the quantity, and even the side.
+        const now = await currentOrder();
+        return this.place(now, { ...options, confirm: this.keyOf(now) !== this.keyOf(order) });
       }
       return this.place(order, options);
     });
@@ -192,6 +198,7 @@ export class OrderEntry {
   }
 
   private async send(order: NewOrder, clientOrderId: string): Promise<boolean> {
+    const key = this.keyOf(order);
     try {
       const { cancelOnDisconnect, ...fields }: NewOrder = { ...order, clientOrderId };
       const answer = await (cancelOnDisconnect
@@ -203,8 +210,8 @@ export class OrderEntry {
       this.page.notify(describeAnswer(order, answer), answer.status === 'cancelled' ? 'warning' : 'success');
       return true;
     } catch (error) {
-      if (error instanceof Problem && error.code === 'unknown-outcome') {
-        this.unsettled = { fields: JSON.stringify(order), clientOrderId };
+      if (error instanceof Problem && error.code === 'unknown-outcome' && key === this.keyOf(order)) {
+        this.unsettled = { key, clientOrderId };
         return this.sendAgain(order, clientOrderId);
       }
       throw error;
@@ -219,6 +226,11 @@ export class OrderEntry {
     );
   }
 
+  /** Equal for equal orders of the same user. */
+  private keyOf(order: NewOrder): string {
+    return JSON.stringify([this.bourse.session.user, order]);
+  }
+
   private async instrument(symbol: string): Promise<Instrument> {
     return (await this.account.findInstrument(symbol)) ?? refuse(`${symbol} is not traded on the exchange.`);
   }
@@ -226,10 +238,11 @@ export class OrderEntry {
   /** A confirmation counts only for the user who was asked. */
   private async ask(question: Question): Promise<boolean> {
     const { epoch } = this.bourse.session;
-    return (
-      (await this.page.ask(question)) &&
-      (epoch === this.bourse.session.epoch || refuse('The session has ended. Nothing was sent.'))
-    );
+    return (await this.page.ask(question)) && this.requireSession(epoch);
+  }
+
+  private requireSession(epoch: number): true {
+    return epoch === this.bourse.session.epoch || refuse('The session has ended. Nothing was sent.');
   }
 
   private done(text: string): true {

@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
 import { afterEach, describe, it, mock } from 'node:test';
-import { Bourse } from '../../../clients/typescript/src/bourse.ts';
+import { Bourse, Problem } from '../../../clients/typescript/src/bourse.ts';
 import type { AccountStore } from '../../src/account/account-store.ts';
 import { OrderEntry } from '../../src/account/order-entry.ts';
+
+/** The dry run of an order that fills completely. */
+const FILLS = { accepted: true, remainingQuantity: '0', cancelledQuantity: '0', value: '1000.00', fee: '0.00' };
 
 /** Order entry of an account that has bought 10 ACME and has one open order. It logs questions, calls and messages. */
 function entry(answer: (bourse: Bourse) => boolean, reply: object = { status: 'new', remainingQuantity: '1' }) {
@@ -26,7 +29,7 @@ function entry(answer: (bourse: Bourse) => boolean, reply: object = { status: 'n
     notify: (text) => log.push(text),
     marketPrice: () => '100.00',
   });
-  return { orders, log };
+  return { orders, log, bourse, account };
 }
 
 describe('order entry', () => {
@@ -56,6 +59,35 @@ describe('order entry', () => {
     });
     await orders.close('ACME');
     assert.deepEqual(log, ['POST /v1/order/preview', 'Halted']);
+  });
+
+  it('does not offer the unanswered order of a user to the next one', async () => {
+    const { orders, log, bourse } = entry(() => false);
+    const order = { symbol: 'ACME', side: 'buy', quantity: '1', price: '100.00' } as const;
+    mock.method(bourse, 'place', () => Promise.reject(new Problem(504, 'unknown-outcome', '')), { times: 1 });
+    await orders.place(order, { confirm: false });
+    Object.defineProperty(bourse.session, 'user', { value: 'bob' });
+    await orders.place(order, { confirm: false });
+    assert.deepEqual(log, ['No answer', 'POST /v1/order', 'The order to buy 1 ACME is open.']);
+  });
+
+  it('asks again if a fill turns the confirmed sale into a purchase', async () => {
+    const position = { quantity: '100', boughtQuantity: '10', soldQuantity: '0' };
+    const answers = [true, false];
+    const { orders, log, account } = entry(() => {
+      position.soldQuantity = '50';
+      return answers.shift() === true;
+    }, FILLS);
+    account.position = () => position;
+    await orders.reverse('ACME');
+    assert.deepEqual(log.slice(2), ['DELETE /v1/orders', 'POST /v1/order/preview', 'Confirm the order']);
+  });
+
+  it('does not close the position of the next user', async () => {
+    const { orders, log, bourse, account } = entry(() => true, FILLS);
+    account.refresh = async () => void (log.includes('DELETE /v1/orders') && bourse.session.forget());
+    await orders.close('ACME');
+    assert.deepEqual(log.slice(2), ['DELETE /v1/orders', 'The session has ended. Nothing was sent.']);
   });
 
   it('explains why a position cannot be reversed', async () => {
