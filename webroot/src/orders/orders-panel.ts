@@ -21,6 +21,8 @@ interface ReportedOrder extends HistoryRow {
   readonly orderId: string;
   readonly side: Side;
   readonly orderType: string;
+  readonly timeInForce?: string;
+  readonly stopPrice?: string;
   readonly price?: string;
   readonly quantity: string;
   readonly filledQuantity: string;
@@ -60,6 +62,8 @@ const HISTORY: readonly Column<ReportedOrder>[] = [
   numberColumn('Limit', (order) => order.price),
   numberColumn('Average', (order) => order.averagePrice, formatAverage),
   { title: 'Status', text: (order) => (order.status === 'new' ? 'open' : order.status) },
+  numberColumn('Stop', (order) => order.stopPrice),
+  { title: 'In force', text: (order) => order.timeInForce?.toUpperCase() ?? '' },
   { title: 'Reason', text: (order) => order.cancelReason ?? '' },
   { title: 'Order', text: (order) => order.orderId },
 ];

@@ -4385,6 +4385,8 @@ components:
         averagePrice: {$ref: '#/components/schemas/Decimal', description: 'Rounded. Missing without an execution'}
         status: {type: string, enum: [new, filled, cancelled]}
         cancelReason: {type: string}
+        timeInForce: {type: string}
+        stopPrice: {type: string, description: The latest stop price}
     ReportedTrade:
       type: object
       additionalProperties: false

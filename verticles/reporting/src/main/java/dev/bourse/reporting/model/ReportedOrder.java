@@ -23,6 +23,12 @@ public final class ReportedOrder {
     /** Limit, 0 for none. */
     public long price;
 
+    /** The latest stop price, 0 for none. */
+    public long stopPrice;
+
+    /** Time in force, such as {@code gtc}. */
+    public String timeInForce = "";
+
     /** Total quantity. */
     public long quantity;
 
@@ -56,6 +62,13 @@ public final class ReportedOrder {
         this.buy = buy;
     }
 
+    /** A triggered order has the stop price 0, and keeps the one that was reached. */
+    void change(long newPrice, long newStopPrice, long newQuantity) {
+        price = newPrice;
+        stopPrice = newStopPrice == 0 ? stopPrice : newStopPrice;
+        quantity = newQuantity;
+    }
+
     void end(long time, String why) {
         ended = time;
         reason = why;
@@ -64,6 +77,6 @@ public final class ReportedOrder {
     void write(Rows rows) {
         rows.put(created).put(id).put(account).put(instrument).put(buy).put(type);
         rows.put(price).put(quantity).put(filled).put(value).put(bid).put(ask);
-        rows.put(resting).put(ended).put(reason);
+        rows.put(resting).put(ended).put(reason).put(stopPrice).put(timeInForce);
     }
 }

@@ -190,6 +190,8 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
         order.type = words.of(event.orderType());
         order.price = event.price();
         order.quantity = event.quantity();
+        order.stopPrice = event.stopPrice();
+        order.timeInForce = words.of(event.timeInForce());
         order.bid = prices.bid();
         order.ask = prices.ask();
         orders.put(order.id, order);
@@ -199,7 +201,9 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
     @Override
     public void onOrderOptionsSet(OrderOptionsSetDecoder event) {
         if (event.ocoStopPrice() != 0) {
-            changed(event.orderId()).type = Words.OCO;
+            ReportedOrder order = changed(event.orderId());
+            order.type = Words.OCO;
+            order.stopPrice = event.ocoStopPrice();
         }
     }
 
@@ -217,9 +221,8 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
         ReportedOrder order = changed(event.orderId());
         if (event.keptPriority() == Flag.NO) {
             instrument(order.instrument).prices().remove(order);
-            order.price = event.price();
         }
-        order.quantity = event.quantity();
+        order.change(event.price(), event.stopPrice(), event.quantity());
     }
 
     @Override

@@ -159,6 +159,8 @@ public final class RowBatch {
                 Long.class,
                 Boolean.class,
                 Long.class,
+                String.class,
+                Long.class,
                 String.class);
         orders.forEach(order -> order.write(rows));
         return rows;

@@ -18,6 +18,7 @@ final class StateComparison implements ExchangeStateVisitor {
     static final String UNKNOWN = "unknown";
 
     private final ReportingModel model;
+    private final Words words = new Words();
     private final Rows balances = new Rows(Integer.class, Integer.class, Long.class);
     private final Set<Long> open = new HashSet<>();
 
@@ -72,13 +73,15 @@ final class StateComparison implements ExchangeStateVisitor {
         ReportedOrder order = model.orders.get(of.id());
         if (order == null) {
             order = new ReportedOrder(model.batch.time(), of.id(), of.account(), of.instrument(), buy);
+            order.type = words.of(of.type());
+            order.timeInForce = words.of(of.timeInForce());
             model.orders.put(of.id(), order);
         }
         prices.remove(order);
         order.type = of.options().isOco() ? Words.OCO : order.type;
-        order.price = of.price();
+        long stopPrice = Math.max(of.stopPrice(), of.options().ocoStopPrice());
+        order.change(of.price(), stopPrice, of.filled() + of.remaining());
         order.filled = of.filled();
-        order.quantity = of.filled() + of.remaining();
         if (!of.waits()) {
             prices.add(order);
         }

@@ -18,6 +18,7 @@ final class Queries {
     static final String ORDERS = """
         SELECT o.created AS time, o.id::text AS "orderId", o.account, i.symbol,
           CASE WHEN o.buy THEN 'buy' ELSE 'sell' END AS side, o.type AS "orderType",
+          nullif(o.time_in_force, '') AS "timeInForce", (nullif(o.stop_price, 0) * i.tick_size)::text AS "stopPrice",
           (nullif(o.price, 0) * i.tick_size)::text AS price, (o.quantity * i.lot_size)::text AS quantity,
           (o.filled * i.lot_size)::text AS "filledQuantity",
           trim_scale(round(o.value * q.unit / (nullif(o.filled, 0) * i.lot_size), 8))::text AS "averagePrice",

@@ -34,14 +34,15 @@ final class Statements {
         SELECT unnest($1::bigint[]), unnest($2::bigint[]), unnest($3::int[]), unnest($4::int[]),
           unnest($5::boolean[]), unnest($6::text[]), unnest($7::bigint[]), unnest($8::bigint[]),
           unnest($9::bigint[]), unnest($10::bigint[]), unnest($11::bigint[]), unnest($12::bigint[]),
-          unnest($13::boolean[]), unnest($14::bigint[]), unnest($15::text[])
+          unnest($13::boolean[]), unnest($14::bigint[]), unnest($15::text[]), unnest($16::bigint[]),
+          unnest($17::text[])
         """;
 
     /** Costs more than a plain insert, even without a conflict. */
     static final String PUT_ORDERS = ADD_ORDERS + """
         ON CONFLICT (created, id) DO UPDATE SET price = excluded.price, quantity = excluded.quantity,
           filled = excluded.filled, value = excluded.value, resting = excluded.resting, ended = excluded.ended,
-          reason = excluded.reason, type = excluded.type\
+          reason = excluded.reason, type = excluded.type, stop_price = excluded.stop_price\
         """;
 
     static final String ADD_EXECUTIONS = """
@@ -99,7 +100,8 @@ final class Statements {
     static final String POSITION = "SELECT output, checksum, time FROM reporting.position";
     static final String INSTRUMENTS = "SELECT id, base, quote, lot_base_units FROM reporting.instruments";
     static final String OPEN_ORDERS = """
-        SELECT created, id, account, instrument, buy, type, price, quantity, filled, value, bid, ask, resting
+        SELECT created, id, account, instrument, buy, type, price, quantity, filled, value, bid, ask, resting,
+          stop_price, time_in_force
         FROM reporting.orders WHERE ended = 0\
         """;
 

@@ -165,6 +165,8 @@ final class WriterConnection {
         order.bid = row.getLong(10);
         order.ask = row.getLong(11);
         order.resting = row.getBoolean(12);
+        order.stopPrice = row.getLong(13);
+        order.timeInForce = row.getString(14);
         return order;
     }
 }
