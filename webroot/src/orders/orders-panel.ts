@@ -60,10 +60,10 @@ const HISTORY: readonly Column<ReportedOrder>[] = [
   numberColumn('Quantity', (order) => order.quantity),
   numberColumn('Filled', (order) => order.filledQuantity),
   numberColumn('Limit', (order) => order.price),
-  numberColumn('Average', (order) => order.averagePrice, formatAverage),
-  { title: 'Status', text: (order) => (order.status === 'new' ? 'open' : order.status) },
   numberColumn('Stop', (order) => order.stopPrice),
   { title: 'In force', text: (order) => order.timeInForce?.toUpperCase() ?? '' },
+  numberColumn('Average', (order) => order.averagePrice, formatAverage),
+  { title: 'Status', text: (order) => (order.status === 'new' ? 'open' : order.status) },
   { title: 'Reason', text: (order) => order.cancelReason ?? '' },
   { title: 'Order', text: (order) => order.orderId },
 ];

@@ -48,7 +48,7 @@ describe('the panels of the account', () => {
 
     await orders.getByRole('radio', { name: 'Open' }).press('ArrowRight');
     await expect(rows).toContainText(['cancelled', 'cancelled']);
-    expect(await csvOf(orders)).toContain(`${stock.symbol},buy,limit,5,0,98.50,,cancelled,requested,${id}`);
+    expect(await csvOf(orders)).toContain(`${stock.symbol},buy,limit,5,0,98.50,,GTC,,cancelled,requested,${id}`);
   });
 
   it('show fills and exact profit from before the page was opened, and take transfers', async () => {
