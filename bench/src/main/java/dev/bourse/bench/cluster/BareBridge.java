@@ -1,5 +1,7 @@
 package dev.bourse.bench.cluster;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import dev.bourse.shared.time.Clock;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -11,6 +13,7 @@ import io.vertx.ext.web.handler.sockjs.SockJSBridgeOptions;
 import io.vertx.ext.web.handler.sockjs.SockJSHandler;
 import java.io.IOException;
 import java.time.Duration;
+import org.slf4j.LoggerFactory;
 
 /**
  * Vert.x's own event bus bridge on one event loop, without Bourse. It publishes the same 310 bytes to all browsers ten
@@ -25,6 +28,8 @@ public final class BareBridge {
 
     /** Prints its port, and begins to publish after any input. */
     public static void main(String[] arguments) throws IOException {
+        // The bridge logs an error for each connection that ends.
+        ((Logger) LoggerFactory.getLogger("io.vertx.ext.web.handler.sockjs")).setLevel(Level.OFF);
         Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
         SockJSBridgeOptions options = new SockJSBridgeOptions()
                 .addOutboundPermitted(new PermittedOptions().setAddress(ADDRESS))

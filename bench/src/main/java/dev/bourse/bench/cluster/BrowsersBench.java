@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  * Many browsers with different views on one web process, and then on a {@link BareBridge}. A second process generates
  * and analyses the ticks. Each browser shows 40 rows of its own, a chart, the signals and the summary.
  *
- * <p>{@code ./bourse bench browsers [--browsers 5000] [--charts 100] [--rate 10000] [--warm-up 30] [--seconds 20]}
+ * <p>{@code ./bourse bench browsers [--browsers 5000] [--charts 100] [--rate 10000] [--warm-up 90] [--seconds 20]}
  */
 public final class BrowsersBench {
     private static final int INSTRUMENTS = 5_000;
@@ -35,7 +35,7 @@ public final class BrowsersBench {
         browsers = Integer.parseInt(option(given, "--browsers", "5000"));
         charts = Integer.parseInt(option(given, "--charts", "100"));
         rate = Integer.parseInt(option(given, "--rate", "10000"));
-        warmUp = Integer.parseInt(option(given, "--warm-up", "30"));
+        warmUp = Integer.parseInt(option(given, "--warm-up", "90"));
         seconds = Integer.parseInt(option(given, "--seconds", "20"));
     }
 
@@ -73,7 +73,7 @@ public final class BrowsersBench {
                 load.listen(BareBridge.ADDRESS);
             }
             bridge.send("publish");
-            load.run(warmUp / 3);
+            load.run(warmUp / 9);
             return measure("bare bridge", load, Math.ceilDiv(seconds, 2), bridge::cpuNanos);
         }
     }
