@@ -14,7 +14,7 @@ export interface SystemMap {
 
 export interface SystemProcess {
   readonly name: string;
-  readonly state: "ready" | "not-ready" | "silent";
+  readonly state: 'ready' | 'not-ready' | 'silent';
   readonly groups: readonly string[];
   readonly version: string;
   readonly pid: number;
@@ -43,7 +43,7 @@ export interface RunningEngine {
 }
 
 export interface PartitionOwner {
-  readonly group: "data" | "state" | "classification";
+  readonly group: 'data' | 'state' | 'classification';
   readonly partition: number;
   /** Name of the process. Empty if there is none. */
   readonly owner: string;
@@ -72,7 +72,7 @@ export interface SystemQueues {
 
 export interface MeterTotal {
   readonly meter: string;
-  readonly kind: "queued" | "lost" | "dropped" | "conflated";
+  readonly kind: 'queued' | 'lost' | 'dropped' | 'conflated';
   readonly meaning: string;
   readonly value: number;
   /** The value in each process by its name. */
@@ -87,8 +87,8 @@ export interface SystemLatency {
 
 export interface HopLatency {
   readonly hop: string;
-  readonly flow: "order" | "tick";
-  readonly kind: "application" | "transit" | "total";
+  readonly flow: 'order' | 'tick';
+  readonly kind: 'application' | 'transit' | 'total';
   readonly meaning: string;
   /** Messages in the requested seconds. Without any the quantiles are 0. */
   readonly messages: number;
@@ -145,7 +145,7 @@ export interface Kill {
 }
 
 export interface KillOutcome {
-  readonly state: "recovering" | "nothing-lost" | "lost" | "not-recovered";
+  readonly state: 'recovering' | 'nothing-lost' | 'lost' | 'not-recovered';
   /** Time until the process was seen ready again. 0 if it was not. */
   readonly restartMillis: number;
   readonly streams: readonly StreamCount[];
@@ -164,7 +164,7 @@ export interface StreamCount {
 export interface MeterIncrease {
   readonly process: string;
   readonly meter: string;
-  readonly kind: "lost" | "dropped";
+  readonly kind: 'lost' | 'dropped';
   readonly meaning: string;
   readonly count: number;
 }

@@ -1,5 +1,5 @@
-import { pathOf } from "./request.ts";
-import type { Breach, HopBursts, Kill, SystemLatency, SystemMap, SystemQueues } from "./system-types.ts";
+import { pathOf } from './request.ts';
+import type { Breach, HopBursts, Kill, SystemLatency, SystemMap, SystemQueues } from './system-types.ts';
 
 interface Caller {
   call<T>(method: string, path: string, body?: unknown): Promise<T>;
@@ -15,41 +15,41 @@ export class System {
 
   /** Processes, partitions, failovers, engines and servers. */
   async map(): Promise<SystemMap> {
-    return this.caller.call("GET", "/v1/system");
+    return this.caller.call('GET', '/v1/system');
   }
 
   /** What waits, and what was lost, dropped or conflated. */
   async queues(): Promise<SystemQueues> {
-    return this.caller.call("GET", "/v1/system/queues");
+    return this.caller.call('GET', '/v1/system/queues');
   }
 
   /** Each hop of an order and of a tick, in the last 1, 10 or 60 seconds. */
   async latency(seconds = 10): Promise<SystemLatency> {
-    return this.caller.call("GET", pathOf("/v1/system/latency", { seconds }));
+    return this.caller.call('GET', pathOf('/v1/system/latency', { seconds }));
   }
 
   /** The traffic of a hop in windows of 5 ms. */
   async bursts(hop: string, seconds = 10): Promise<HopBursts> {
-    return this.caller.call("GET", pathOf("/v1/system/bursts", { hop, seconds }));
+    return this.caller.call('GET', pathOf('/v1/system/bursts', { hop, seconds }));
   }
 
   /** Messages that took longer than their threshold, newest first and without their traffic. */
   async breaches(): Promise<readonly Breach[]> {
-    return (await this.caller.call<{ breaches: readonly Breach[] }>("GET", "/v1/system/breaches")).breaches;
+    return (await this.caller.call<{ breaches: readonly Breach[] }>('GET', '/v1/system/breaches')).breaches;
   }
 
   /** A breach of the list with the traffic around it. */
   async traffic({ process, late }: Breach): Promise<Breach> {
-    return this.caller.call("GET", `/v1/system/breaches/${encodeURIComponent(process)}/${late.time}`);
+    return this.caller.call('GET', `/v1/system/breaches/${encodeURIComponent(process)}/${late.time}`);
   }
 
   /** Kills a process that was started with `node.killable`. */
   async kill(process: string): Promise<Kill> {
-    return this.caller.call("POST", "/v1/system/kills", { process });
+    return this.caller.call('POST', '/v1/system/kills', { process });
   }
 
   /** The last kills and what they lost, newest first. */
   async kills(): Promise<readonly Kill[]> {
-    return (await this.caller.call<{ kills: readonly Kill[] }>("GET", "/v1/system/kills")).kills;
+    return (await this.caller.call<{ kills: readonly Kill[] }>('GET', '/v1/system/kills')).kills;
   }
 }
