@@ -44,42 +44,58 @@ final class Contingencies {
     }
 
     private void followAll(Instrument instrument) {
-        // Prices come first, so that a new exit order never reacts to a trade that is older than the last one.
-        followPrices(instrument);
-        for (ContingentOrder bracket = state.contingent.firstUnprotected();
-                bracket != null;
-                bracket = state.contingent.firstUnprotected()) {
-            protect(instrument, bracket);
-            followPrices(instrument);
-        }
-    }
-
-    private void followPrices(Instrument instrument) {
         PriceTriggers triggers = instrument.triggers();
-        OrderBook book = instrument.book;
-        while (triggers.hasTrades()) {
-            long low = triggers.low;
-            long high = triggers.high;
-            triggers.clearTrades();
-            while (triggers.rising.firstKey() <= high && book.phase() == Phase.CONTINUOUS) {
-                react(instrument, triggers.rising.first(), high);
-            }
-            while (triggers.falling.firstKey() <= -low && book.phase() == Phase.CONTINUOUS) {
-                react(instrument, triggers.falling.first(), low);
+        long low = Long.MAX_VALUE;
+        long high = Long.MIN_VALUE;
+        while (true) {
+            ContingentOrder bracket = state.contingent.firstUnprotected();
+            if (triggers.hasTrades()) {
+                // Stop legs come first, so that a new exit order never reacts to a trade before the last one.
+                low = Math.min(low, triggers.low);
+                high = Math.max(high, triggers.high);
+                triggerStopLegs(instrument);
+            } else if (bracket != null) {
+                protect(instrument, bracket);
+            } else if (low <= high) {
+                // Trailing stops come last, so that a cascade moves each of them once.
+                moveTrailingStops(instrument, low, high);
+                low = Long.MAX_VALUE;
+                high = Long.MIN_VALUE;
+            } else {
+                return;
             }
         }
     }
 
-    private void react(Instrument instrument, ContingentOrder order, long tradedPrice) {
-        instrument.book.find(order.id, terms);
-        if (order.options.isOco()) {
-            switchLegs(instrument, order);
-        } else {
-            trail(instrument, order, tradedPrice);
+    private void triggerStopLegs(Instrument instrument) {
+        PriceTriggers triggers = instrument.triggers();
+        long low = triggers.low;
+        long high = triggers.high;
+        triggers.clearTrades();
+        while (isDue(instrument.book, triggers.rising, high)) {
+            switchLegs(instrument, triggers.rising.first());
         }
+        while (isDue(instrument.book, triggers.falling, -low)) {
+            switchLegs(instrument, triggers.falling.first());
+        }
+    }
+
+    private void moveTrailingStops(Instrument instrument, long low, long high) {
+        PriceTriggers triggers = instrument.triggers();
+        while (isDue(instrument.book, triggers.trailingSells, high)) {
+            trail(instrument, triggers.trailingSells.first(), high);
+        }
+        while (isDue(instrument.book, triggers.trailingBuys, -low)) {
+            trail(instrument, triggers.trailingBuys.first(), low);
+        }
+    }
+
+    private static boolean isDue(OrderBook book, DueQueue<ContingentOrder> queue, long key) {
+        return queue.firstKey() <= key && book.phase() == Phase.CONTINUOUS;
     }
 
     private void switchLegs(Instrument instrument, ContingentOrder order) {
+        instrument.book.find(order.id, terms);
         long stopPrice = order.options.ocoStopPrice;
         long limit = order.options.ocoLimitPrice;
         state.contingent.triggered(instrument, state.orders.find(order.id));
@@ -89,6 +105,7 @@ final class Contingencies {
 
     /** Moves the stop price and the limit. The limit of a buy only falls, so it never needs more money. */
     private void trail(Instrument instrument, ContingentOrder order, long bestPrice) {
+        instrument.book.find(order.id, terms);
         instrument.triggers().awaitBetter(order, bestPrice);
         long stopPrice = order.options.trailingStop(order.buy, bestPrice);
         if (order.buy ? stopPrice >= terms.stopPrice : stopPrice <= terms.stopPrice) {
@@ -104,12 +121,14 @@ final class Contingencies {
         long lots = bracket.unprotected;
         long exitId = bracket.exitId;
         int open = state.orders.find(exitId);
-        if (open < 0) {
+        if (open >= 0) {
+            instrument.book.find(exitId, terms);
+        }
+        if (open < 0 || terms.filled + terms.remaining + lots > OrderRequest.MAX_QUANTITY) {
             placeExit(instrument, bracket);
             return;
         }
         state.contingent.protectFirst(exitId);
-        instrument.book.find(exitId, terms);
         OptionFields options = state.contingent.get(open).options;
         announceChange(lots, options.isOco() ? options.ocoStopPrice : terms.stopPrice);
         instrument.book.automatic().increase(exitId, lots);

@@ -6,10 +6,16 @@ import dev.bourse.exchange.matching.OrderBook;
  * The one-cancels-other orders and trailing stops of an instrument, by the price that each waits for. Not thread-safe.
  */
 final class PriceTriggers {
-    /** Orders that wait for a trade at their key or above. */
+    /** Stop legs that wait for a trade at their key or above. */
     final DueQueue<ContingentOrder> rising = new DueQueue<>();
-    /** Orders that wait for a trade at their negated key or below. */
+    /** Stop legs that wait for a trade at their negated key or below. */
     final DueQueue<ContingentOrder> falling = new DueQueue<>();
+    /** Trailing stops that wait like {@link #rising}. */
+    final DueQueue<ContingentOrder> trailingSells = new DueQueue<>();
+
+    /** Trailing stops that wait like {@link #falling}. */
+    final DueQueue<ContingentOrder> trailingBuys = new DueQueue<>();
+
     /** Number of the instrument's open orders with options. */
     int orders;
     /** Range of the trades that the orders have not followed yet. Always empty between two commands. */
@@ -50,6 +56,9 @@ final class PriceTriggers {
     }
 
     DueQueue<ContingentOrder> queueOf(ContingentOrder order) {
-        return order.options.isOco() == order.buy ? rising : falling;
+        if (order.options.isOco()) {
+            return order.buy ? rising : falling;
+        }
+        return order.buy ? trailingBuys : trailingSells;
     }
 }

@@ -9,6 +9,7 @@ import static dev.bourse.exchange.protocol.Side.BUY;
 import static dev.bourse.exchange.protocol.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.PlaceOrderWithOptionsEncoder;
@@ -155,6 +156,42 @@ class ContingentOrdersTest {
         exchange.buy(BOB, 2, 120);
 
         assertThat(exchange.openOrders(ALICE)).containsExactly("SELL 10 at 114 stop 115");
+    }
+
+    @Test
+    void aCascadeOfStopLegsMovesATrailingStopOnce() {
+        trade(100);
+        exchange.placeWith(
+                ALICE,
+                SELL,
+                10,
+                94,
+                order -> order.orderType(OrderType.STOP_LIMIT).trailingDistance(5));
+        exchange.sell(BOB, 1, 101);
+        for (long stop : new long[] {101, 102, 103}) {
+            exchange.sell(BOB, 1, stop + 1);
+            exchange.placeWith(
+                    BOB, BUY, 1, 50, order -> order.ocoStopPrice(stop).ocoLimitPrice(stop + 1));
+        }
+
+        assertThat(exchange.buy(BOB, 1, 101))
+                .filteredOn(output -> output.startsWith("OrderReplaced"))
+                .as("three legs and one move")
+                .hasSize(4);
+        assertThat(exchange.openOrders(ALICE)).containsExactly("SELL 10 at 98 stop 99");
+    }
+
+    @Test
+    void aFillGetsANewExitIfTheOwnerHasEnlargedTheOldOneToTheMaximum() {
+        exchange.deposit(ALICE, ACME, OrderRequest.MAX_QUANTITY);
+        exchange.placeWith(ALICE, BUY, 10, 100, order -> order.takeProfitPrice(110));
+        exchange.sell(BOB, 3, 100);
+        exchange.replace(ALICE, exchange.lastOrderId, change -> change.quantity(OrderRequest.MAX_QUANTITY));
+
+        exchange.sell(BOB, 7, 100);
+
+        assertThat(exchange.openOrders(ALICE))
+                .containsExactly("SELL " + OrderRequest.MAX_QUANTITY + " at 110", "SELL 7 at 110");
     }
 
     @Test
