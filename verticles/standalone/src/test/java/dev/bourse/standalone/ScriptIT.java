@@ -34,6 +34,16 @@ class ScriptIT {
                         "help ");
     }
 
+    @Test
+    void theHelpOfABenchmarkShowsOnlyItsOptions() throws Exception {
+        Command.Result help = Command.run(Map.of(), Command.script(), "bench", "core", "--help");
+
+        assertThat(help.code()).isZero();
+        assertThat(String.join("\n", help.out()))
+                .contains("bench core restart [")
+                .doesNotContain("sequencer");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         rnu              | 'rnu' is not a command; './bourse help' lists them
