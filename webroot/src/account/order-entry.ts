@@ -54,12 +54,7 @@ export class OrderEntry {
   ) {}
 
   place(order: NewOrder, options: EntryOptions = {}): Promise<boolean> {
-    return this.attempt(options, async () => {
-      if (this.unsettled?.key === this.keyOf(order)) {
-        return this.sendAgain(order, this.unsettled.clientOrderId);
-      }
-      return (await this.isConfirmed(order, options)) && this.send(order, randomId());
-    });
+    return this.attempt(options, () => this.enter(order, options));
   }
 
   replace(id: string, change: OrderChange, options: EntryOptions = {}): Promise<boolean> {
@@ -146,22 +141,43 @@ export class OrderEntry {
         return orderOf();
       };
       const order = await currentOrder();
-      if (this.account.ordersOf(symbol).length > 0) {
-        // Open orders hold shares or money. They stay if the order would be rejected for another reason.
-        await this.dryRun(order).catch(
-          (error: Problem) => error.code.startsWith('insufficient-') || Promise.reject(error),
-        );
-        const text = `${describeOrder(order, '')} Your open orders in ${symbol} are cancelled first, stops included.`;
-        if (!(await this.ask({ title: 'Confirm the order', text, action: SIDES[order.side], tone: order.side }))) {
-          return false;
-        }
-        await this.cancelOrders(symbol);
+      if (this.account.ordersOf(symbol).length === 0) {
+        return this.enter(order, options);
+      }
+      // Open orders hold shares or money. They stay if the order would be rejected for another reason.
+      const run = await this.dryRun(order).catch((error: Problem) =>
+        error.code.startsWith('insufficient-') ? undefined : Promise.reject(error),
+      );
+      const warnings = warningsOf(order, this.page.marketPrice(symbol), run);
+      const text = `${describeOrder(order, '')} Your open orders in ${symbol} are cancelled first, stops included.`;
+      const { side } = order;
+      if (!(await this.ask({ title: 'Confirm the order', text, warnings, action: SIDES[side], tone: side }))) {
+        return false;
+      }
+      await this.cancelOrders(symbol);
+      let isPlaced = false;
+      try {
         // Fills before the cancellation can change the quantity, and even the side.
         const now = await currentOrder();
-        return this.place(now, { ...options, confirm: this.keyOf(now) !== this.keyOf(order) });
+        isPlaced = await this.enter(now, { confirm: this.keyOf(now) !== this.keyOf(order) }, warnings);
+        return isPlaced;
+      } finally {
+        if (!isPlaced) {
+          this.page.notify(
+            `Your orders in ${symbol} were cancelled, stops included, but no new order is confirmed.`,
+            'error',
+          );
+        }
       }
-      return this.place(order, options);
     });
+  }
+
+  /** `accepted` has the warnings that the user has already confirmed. */
+  private async enter(order: NewOrder, options: EntryOptions, accepted: readonly string[] = []): Promise<boolean> {
+    if (this.unsettled?.key === this.keyOf(order)) {
+      return this.sendAgain(order, this.unsettled.clientOrderId);
+    }
+    return (await this.isConfirmed(order, options, accepted)) && this.send(order, randomId());
   }
 
   private async cancelOrders(symbol: string | undefined): Promise<number> {
@@ -169,13 +185,17 @@ export class OrderEntry {
     return (await this.bourse.call<{ cancelledOrders: number }>('DELETE', path)).cancelledOrders;
   }
 
-  private async isConfirmed(order: NewOrder, { confirm = true }: EntryOptions): Promise<boolean> {
+  private async isConfirmed(
+    order: NewOrder,
+    { confirm = true }: EntryOptions,
+    accepted: readonly string[],
+  ): Promise<boolean> {
     const instrument = await this.instrument(order.symbol);
     // A limit protects an order, so one click need not wait for a dry run.
     const run = confirm || order.price === undefined ? await this.dryRun(order) : undefined;
     const warnings = warningsOf(order, this.page.marketPrice(order.symbol), run);
     return (
-      (!confirm && warnings.length === 0) ||
+      (!confirm && warnings.every((warning) => accepted.includes(warning))) ||
       this.ask({
         title: 'Confirm the order',
         text: describeOrder(order, instrument.quote),

@@ -1,8 +1,9 @@
 import { Bourse, systemClock } from '../../../clients/typescript/src/bourse.ts';
 import { stored } from '../kit/storage.ts';
 import { toast } from '../kit/toast.ts';
-import { markets } from '../market/markets.ts';
+import { hashClient, markets } from '../market/markets.ts';
 import { decimalText } from '../market/scaled.ts';
+import { server } from '../rest.ts';
 import { AccountStore } from './account-store.ts';
 import { askTrader } from './confirmation.ts';
 import { OrderEntry } from './order-entry.ts';
@@ -31,6 +32,8 @@ export function marketPrice(symbol: string): string | undefined {
 }
 
 session.watch(() => markets.setUser(session.state === 'in' ? () => bourse.session.token() : undefined));
+// The requests of an operator would fill the audit log.
+session.watch(() => hashClient.set(session.role === 'trader' ? bourse : server));
 poll(REFRESH_EVERY, () => (document.hidden ? undefined : account.refresh()), new AbortController().signal);
 account.events.on(({ event, order }) => {
   const end = describeEnd(event, order);

@@ -2,7 +2,7 @@ import { html, nothing, render } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { formatDecimal } from '../format/number.ts';
 import { ARROWS, iconButton } from '../kit/controls.ts';
-import { make } from '../shell/dom.ts';
+import { make } from '../kit/dom.ts';
 import type { CandleChart, Point } from './candles.ts';
 import { spread, type Anchor, type Figure } from './figure.ts';
 import { Overlay } from './overlay.ts';

@@ -120,7 +120,7 @@ class ChatView {
 
   private draw(): void {
     const { room, panel } = this;
-    if (this.list.user === '') {
+    if (this.list.user === '' && !this.list.isRestoring) {
       panel.status('ready');
       render(
         html`<div class="chat-invitation stack nothing">

@@ -8,6 +8,8 @@ const PAUSE = 200;
 export interface RoomList {
   /** Empty if nobody is signed in. */
   readonly user: string;
+  /** True while it is not known yet who is signed in. */
+  readonly isRestoring?: boolean;
   /** Undefined until they are loaded. */
   readonly rooms?: readonly ChatRoom[];
   readonly connection: 'ready' | 'disconnected' | 'reconnected';
@@ -26,8 +28,9 @@ export function watchRooms(listener: (list: RoomList) => void, until: AbortSigna
 
 function chooseUser(): void {
   const user = trading.session.state === 'in' ? trading.session.user : '';
-  if (user !== list.value.user) {
-    list.set({ user, connection: 'ready' });
+  const isRestoring = trading.session.state === 'restoring';
+  if (user !== list.value.user || isRestoring !== Boolean(list.value.isRestoring)) {
+    list.set({ user, isRestoring, connection: 'ready' });
   }
   followedUser.set(watchers.value > 0 ? user : '');
 }

@@ -3,9 +3,9 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { formatDecimal } from '../format/number.ts';
 import { iconButton } from '../kit/controls.ts';
+import { make } from '../kit/dom.ts';
 import type { Column } from '../kit/table.ts';
 import { during, Value } from '../kit/value.ts';
-import { make } from '../shell/dom.ts';
 import { ifOperator, type View } from './access.ts';
 import { change } from './calls.ts';
 import { formButton } from './form.ts';

@@ -1,9 +1,9 @@
 import { formatBrief } from '../format/number.ts';
 import { Surface } from '../kit/canvas.ts';
+import { make, setText } from '../kit/dom.ts';
 import type { InstrumentMarket, Level, Scale } from '../market/instrument-market.ts';
 import { followMarket } from '../market/market-panel.ts';
 import { decimalText, sizeText } from '../market/scaled.ts';
-import { make, setText } from '../shell/dom.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { curveOf, levelNear, type DepthCurve } from './depth-curve.ts';
 import { DepthPicture, SIZE_AXIS } from './depth-picture.ts';

@@ -1,8 +1,8 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import { make } from '../shell/dom.ts';
-import { saveFile } from '../shell/download.ts';
 import { icon } from './controls.ts';
+import { make } from './dom.ts';
+import { saveFile } from './download.ts';
 import { holding, holdRows, type HeldRows } from './hold.ts';
 import { onNextFrame } from './schedule.ts';
 import { filterRows, sortRows, toCsv, type Column, type Sorting } from './table-rows.ts';

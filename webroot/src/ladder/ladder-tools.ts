@@ -3,9 +3,9 @@ import { faultOf, readNumber } from '../account/entered-number.ts';
 import { trading } from '../account/trading.ts';
 import { text } from '../format/decimal.ts';
 import { iconButton, segments } from '../kit/controls.ts';
+import { make } from '../kit/dom.ts';
 import { toast } from '../kit/toast.ts';
 import { Value } from '../kit/value.ts';
-import { make } from '../shell/dom.ts';
 import type { Panel } from '../workspace/panel.ts';
 
 const PRESETS = ['1', '10', '100', '500'];

@@ -1,5 +1,5 @@
 import { humanise } from '../format/word.ts';
-import { make, setText } from '../shell/dom.ts';
+import { make, setText } from '../kit/dom.ts';
 import type { InstrumentMarket } from './instrument-market.ts';
 
 /** The line below a book. It says whether the book equals that of the exchange's core, or which venue it is from. */

@@ -40,9 +40,10 @@ interface AnalysedTrades {
 const TIMEOUT = 5_000;
 const VENUE_DEPTH = 20;
 
-export function sourceOf(server: Bourse): MarketSource {
-  const call = <T>(path: string, method = 'GET'): Promise<T> =>
-    server.call<T>(method, path, undefined, { signal: AbortSignal.timeout(TIMEOUT) });
+/** `hashClient` returns the client that requests hashes. */
+export function sourceOf(server: Bourse, hashClient: () => Bourse): MarketSource {
+  const call = <T>(path: string, method = 'GET', client = server): Promise<T> =>
+    client.call<T>(method, path, undefined, { signal: AbortSignal.timeout(TIMEOUT) });
   return {
     stream: (listener) => server.marketStream(listener),
     trades: async (symbol, limit) =>
@@ -52,7 +53,7 @@ export function sourceOf(server: Bourse): MarketSource {
       const path = pathOf(`v1/analysis/books/${encodeURIComponent(symbol)}`, { depth: VENUE_DEPTH });
       return (await call<{ books: VenueBook[] }>(path)).books[0];
     },
-    requestHash: (symbol) => call(`v1/instruments/${encodeURIComponent(symbol)}/bookHash`, 'POST'),
+    requestHash: (symbol) => call(`v1/instruments/${encodeURIComponent(symbol)}/bookHash`, 'POST', hashClient()),
   };
 }
 

@@ -1,6 +1,6 @@
+import { make } from '../kit/dom.ts';
 import { closeOn, onNextFrame } from '../kit/schedule.ts';
 import { rowHeight } from '../kit/theme.ts';
-import { make } from '../shell/dom.ts';
 import type { Panel } from '../workspace/panel.ts';
 import './price-grid.css';
 

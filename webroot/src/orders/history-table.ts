@@ -3,10 +3,10 @@ import { pathOf, type Query } from '../../../clients/typescript/src/bourse.ts';
 import { messageOf } from '../account/problem-text.ts';
 import { trading } from '../account/trading.ts';
 import { icon } from '../kit/controls.ts';
+import { saveFile } from '../kit/download.ts';
 import { toCsv } from '../kit/table-rows.ts';
 import { DataTable, type TableOptions } from '../kit/table.ts';
 import { toast } from '../kit/toast.ts';
-import { saveFile } from '../shell/download.ts';
 import {
   matches,
   NO_FILTER,

@@ -8,8 +8,8 @@ import { RemoteTable, type Page } from '../console/loading.ts';
 import { filterInput, showChosen } from '../console/parts.ts';
 import { formatDate } from '../format/time.ts';
 import { icon, segments } from '../kit/controls.ts';
+import { saveFile } from '../kit/download.ts';
 import { Value } from '../kit/value.ts';
-import { saveFile } from '../shell/download.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { queryOf, reportsFor, textOf, type Field, type Filter, type Report, type Row } from './report-list.ts';
 

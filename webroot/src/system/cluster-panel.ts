@@ -5,7 +5,7 @@ import { ifOperator, showTo, STAFF } from '../console/access.ts';
 import { facts, section } from '../console/parts.ts';
 import { timeText } from '../console/values.ts';
 import { openDialog } from '../kit/dialog.ts';
-import { make } from '../shell/dom.ts';
+import { make } from '../kit/dom.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { askToKill, failoverLine, killBadge, killReport } from './kill.ts';
 import { keepLive, system } from './live.ts';

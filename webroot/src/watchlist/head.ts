@@ -1,9 +1,9 @@
 import { html, nothing, render } from 'lit';
 import type { RowRange } from '../frame/wire.ts';
+import { make } from '../kit/dom.ts';
 import { onNextFrame } from '../kit/schedule.ts';
 import { palette } from '../kit/theme.ts';
 import type { Value } from '../kit/value.ts';
-import { make } from '../shell/dom.ts';
 import { COLUMN_IDS, COLUMNS, fitColumns, type ColumnId, type Widths } from './columns.ts';
 
 export type SortOrder = Pick<RowRange, 'sort' | 'descending'>;

@@ -2,7 +2,7 @@ import { BRIEF_DECIMALS, formatAligned, formatBrief, formatCompact, formatPercen
 import { formatClock } from '../format/time.ts';
 import { directionOf, humanise, sign } from '../format/word.ts';
 import type { MarketWindow } from '../frame/market.ts';
-import { make, TextCell } from '../shell/dom.ts';
+import { make, TextCell } from '../kit/dom.ts';
 import { lastPrice } from '../shell/last-price.ts';
 import { companies } from '../shell/services.ts';
 import { COLUMN_IDS, type ColumnId, type Widths } from './columns.ts';

@@ -1,10 +1,10 @@
 import { html, nothing, render } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { LONGEST_SEARCH, MOST_ROWS, type RowQuery } from '../frame/wire.ts';
+import { make } from '../kit/dom.ts';
 import { holding } from '../kit/hold.ts';
 import { closeOn } from '../kit/schedule.ts';
 import { during, Value } from '../kit/value.ts';
-import { make } from '../shell/dom.ts';
 import { companies, feed, showFeedStatus } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
 import type { ColumnId, Widths } from './columns.ts';

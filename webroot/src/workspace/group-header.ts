@@ -1,9 +1,9 @@
 import type { DockviewGroupPanel, IHeaderActionsRenderer, ITabRenderer, IWatermarkRenderer } from 'dockview';
 import { html, nothing, render } from 'lit';
 import { iconButton } from '../kit/controls.ts';
+import { make } from '../kit/dom.ts';
 import { openMenu } from '../kit/menu.ts';
 import { onNextFrame } from '../kit/schedule.ts';
-import { make } from '../shell/dom.ts';
 import { moveCommands, panelCommands } from './commands.ts';
 import { LINKS, type Link } from './layout.ts';
 import type { OpenPanel } from './open-panel.ts';

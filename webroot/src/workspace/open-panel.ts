@@ -1,5 +1,5 @@
+import { make, setText } from '../kit/dom.ts';
 import { during, Emitter, Value } from '../kit/value.ts';
-import { make, setText } from '../shell/dom.ts';
 import type { Link, SavedPanel } from './layout.ts';
 import { groupOf, mainGroup } from './links.ts';
 import type { Hotkey, Panel, PanelStatus, PanelType, PickedPrice } from './panel.ts';

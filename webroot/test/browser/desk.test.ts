@@ -5,6 +5,8 @@ import { SERVER } from './harness/system.ts';
 describe('the chat', () => {
   it('lets a desk talk in a private room by keyboard, and loses nothing while disconnected', async () => {
     const [ann, bob] = await Promise.all([newTrader(), newTrader()]);
+    // His first token is from before his verification.
+    await bob.api.session.signIn(bob.name, bob.password);
     await bob.api.chat.rooms();
     const { page, network } = await open({ path: '?panel=chat', user: ann, viewport: NARROW });
     const type = async (label: string, text: string): Promise<void> => {

@@ -28,6 +28,7 @@ const HASHED: BookMessage = {
 
 /** A store that watches the instrument A, with a log of its requests. */
 class Scene {
+  refusal: Problem | undefined;
   readonly clock = new FakeClock();
   readonly log: string[] = [];
   server!: Required<MarketStreamListener>;
@@ -49,7 +50,12 @@ class Scene {
         bids: [{ price: '5.25', quantity: '1' }],
         asks: [{ price: '5.50', quantity: '1' }],
       }),
-      requestHash: async (symbol) => this.log.push(`hash ${symbol}`),
+      requestHash: async (symbol) => {
+        this.log.push(`hash ${symbol}`);
+        if (this.refusal !== undefined) {
+          throw this.refusal;
+        }
+      },
     },
     this.clock,
   );
@@ -86,6 +92,15 @@ describe('the store of markets', () => {
     assert.deepEqual(await scene.after(500), ['follow A 50', 'hash A']);
     scene.server.book(HASHED);
     assert.deepEqual([await scene.after(60_000), scene.market.check.result], [[], 'equal']);
+  });
+
+  it('stays live and asks later if a hash is refused', async () => {
+    const scene = new Scene();
+    scene.refusal = new Problem(429, 'too-many-requests', '');
+    scene.server.book(BOOK);
+    await scene.after(500);
+    assert.deepEqual([await scene.after(1_500), scene.market.state], [[], 'live']);
+    assert.deepEqual(await scene.after(3_000), ['hash A']);
   });
 
   it('loads the book again if it differs from that of the core', async () => {

@@ -6,6 +6,7 @@ import { OrderEntry } from '../../src/account/order-entry.ts';
 
 /** The dry run of an order that fills completely. */
 const FILLS = { accepted: true, remainingQuantity: '0', cancelledQuantity: '0', value: '1000.00', fee: '0.00' };
+const UNPROTECTED = 'Your orders in ACME were cancelled, stops included, but no new order is confirmed.';
 
 /** Order entry of an account that has bought 10 ACME and has one open order. It logs questions, calls and messages. */
 function entry(answer: (bourse: Bourse) => boolean, reply: object = { status: 'new', remainingQuantity: '1' }) {
@@ -80,14 +81,25 @@ describe('order entry', () => {
     }, FILLS);
     account.position = () => position;
     await orders.reverse('ACME');
-    assert.deepEqual(log.slice(2), ['DELETE /v1/orders', 'POST /v1/order/preview', 'Confirm the order']);
+    assert.deepEqual(log.slice(2), ['DELETE /v1/orders', 'POST /v1/order/preview', 'Confirm the order', UNPROTECTED]);
   });
 
   it('does not close the position of the next user', async () => {
     const { orders, log, bourse, account } = entry(() => true, FILLS);
     account.refresh = async () => void (log.includes('DELETE /v1/orders') && bourse.session.forget());
     await orders.close('ACME');
-    assert.deepEqual(log.slice(2), ['DELETE /v1/orders', 'The session has ended. Nothing was sent.']);
+    assert.deepEqual(log.slice(2), ['DELETE /v1/orders', UNPROTECTED, 'The session has ended. Nothing was sent.']);
+  });
+
+  it('asks about a bad price before it cancels the stops, and not again', async () => {
+    const { orders, log } = entry(() => true, { ...FILLS, status: 'new', averagePrice: '90.00' });
+    await orders.close('ACME');
+    assert.deepEqual(log.slice(1, 5), [
+      'Confirm the order',
+      'DELETE /v1/orders',
+      'POST /v1/order/preview',
+      'POST /v1/order',
+    ]);
   });
 
   it('explains why a position cannot be reversed', async () => {

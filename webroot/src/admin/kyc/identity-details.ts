@@ -4,8 +4,8 @@ import { attempt, formButton, type Form } from '../../console/form.ts';
 import { badge, facts, section } from '../../console/parts.ts';
 import { timeText, wordText } from '../../console/values.ts';
 import { openDialog } from '../../kit/dialog.ts';
+import { saveFile } from '../../kit/download.ts';
 import { fromBase64, type KycDocument, type Verification } from '../../registration/documents.ts';
-import { saveFile } from '../../shell/download.ts';
 
 /** The documents of an account, and the decisions that its state allows. */
 export async function identityDetails(account: number): Promise<unknown> {
