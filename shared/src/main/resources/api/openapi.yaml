@@ -386,7 +386,7 @@ paths:
     put:
       operationId: savePreference
       summary: Save a preference
-      description: 'Roles: trader, operator, auditor. API keys cannot make this call. You can have 64 documents with 1 MiB in all.'
+      description: 'Roles: trader, operator, auditor. API keys cannot make this call. You can have 64 documents with 1 MiB in all, or 32 KiB until you are verified.'
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: name, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Name of the document}
@@ -1434,7 +1434,7 @@ paths:
       summary: Make the core hash an order book
       description: >-
         No login needed. The hash goes to all subscribers of the book in the WebSocket of market data. Calls within one second share
-        a hash. A gateway makes at most 10 hashes a second.
+        a hash. A gateway makes at most 10 hashes a second for verified users, and one for all other callers.
       x-roles: [public, trader, operator, auditor]
       security: []
       parameters:
@@ -1648,6 +1648,7 @@ paths:
         No login needed for five levels. More levels need an access token or an entitlement key in the header Authorization. Without startTime
         and endTime, the response has the current book. Otherwise it has past books with up to marketdata.past-levels levels. There is one for each second in
         which the book changed, as it was at the end of that second. The fields bids and asks are those of the newest one.
+        For the rate limit, each 300 of limit times depth count as one more request.
       security: []
       parameters:
         - $ref: '#/components/parameters/Symbol'
@@ -1947,7 +1948,7 @@ paths:
     post:
       operationId: createChatRoom
       summary: Create a private room
-      description: You are its first member and its owner.
+      description: For verified users. You are its first member and its owner.
       security: [{session: []}]
       requestBody:
         required: true

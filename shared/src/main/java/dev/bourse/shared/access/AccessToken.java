@@ -10,23 +10,31 @@ import java.util.regex.Pattern;
  *
  * @param user the user's name
  * @param role the user's role
+ * @param verified false if the user had registered and was not verified at the time of issue
  * @param session the session's id
  * @param issuer id of the gateway's run that created the session
  * @param issuedSeconds time of issue, in seconds since 1970 UTC
  * @param expiresSeconds time from which the token is invalid, in seconds since 1970 UTC
  */
 public record AccessToken(
-        String user, Role role, String session, String issuer, long issuedSeconds, long expiresSeconds) {
+        String user,
+        Role role,
+        boolean verified,
+        String session,
+        String issuer,
+        long issuedSeconds,
+        long expiresSeconds) {
     private static final SignedText FORM = new SignedText("JWT", 1_024);
     private static final Pattern CLAIMS = Pattern.compile("\\{\"iss\":\"([A-Za-z0-9_-]{1,64})\","
             + "\"sub\":\"([a-z0-9._~-]{1,64})\",\"role\":\"([a-z]{1,16})\",\"sid\":\"([A-Za-z0-9_-]{1,64})\","
-            + "\"iat\":(\\d{1,15}),\"exp\":(\\d{1,15})}");
+            + "\"iat\":(\\d{1,15}),\"exp\":(\\d{1,15}),\"verified\":(true|false)}");
 
     /** The signed token as text. */
     public String write(SigningKey key) {
         return FORM.write(
                 "{\"iss\":\"" + issuer + "\",\"sub\":\"" + user + "\",\"role\":\"" + role.word() + "\",\"sid\":\""
-                        + session + "\",\"iat\":" + issuedSeconds + ",\"exp\":" + expiresSeconds + "}",
+                        + session + "\",\"iat\":" + issuedSeconds + ",\"exp\":" + expiresSeconds + ",\"verified\":"
+                        + verified + "}",
                 key);
     }
 
@@ -45,6 +53,7 @@ public record AccessToken(
                 .map(role -> new AccessToken(
                         matcher.group(2),
                         role,
+                        Boolean.parseBoolean(matcher.group(7)),
                         matcher.group(4),
                         matcher.group(1),
                         Long.parseLong(matcher.group(5)),

@@ -19,7 +19,7 @@ class SessionReaderTest {
     private static final SigningKey KEY = SigningKey.of(Secret.of(new byte[32]), "tokens");
     private static final SigningKey OTHER = SigningKey.of(Secret.of(new byte[32]), "others");
     private static final AccessToken OPERATOR =
-            new AccessToken("ann", Role.OPERATOR, "s1", "run-1", NOW / 1_000, NOW / 1_000 + 300);
+            new AccessToken("ann", Role.OPERATOR, true, "s1", "run-1", NOW / 1_000, NOW / 1_000 + 300);
 
     private final SessionReader reader = new SessionReader(Optional.empty());
 
@@ -71,7 +71,8 @@ class SessionReaderTest {
         assertThat(reader.token(token, NOW + 2_000)).isEqualTo(new Nobody());
 
         receive("run-2", 0, 0, NOW + 3_000);
-        String other = new AccessToken("bob", Role.TRADER, "s2", "run-1", NOW / 1_000, NOW / 1_000 + 300).write(KEY);
+        String other =
+                new AccessToken("bob", Role.TRADER, true, "s2", "run-1", NOW / 1_000, NOW / 1_000 + 300).write(KEY);
         assertThat(reader.token(other, NOW + 3_000)).isEqualTo(new Nobody());
     }
 

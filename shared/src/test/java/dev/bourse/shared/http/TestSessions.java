@@ -31,19 +31,25 @@ public final class TestSessions implements SessionSource {
     /** A valid token of a user. */
     public String token(String user, Role role, String session) {
         long now = clock.millis() / 1_000;
-        return new AccessToken(user, role, session, "test", now, now + LIFE_SECONDS).write(key);
+        return new AccessToken(user, role, true, session, "test", now, now + LIFE_SECONDS).write(key);
+    }
+
+    /** A valid token of a trader who is not verified. */
+    public String unverified(String user) {
+        long now = clock.millis() / 1_000;
+        return new AccessToken(user, Role.TRADER, false, user, "test", now, now + LIFE_SECONDS).write(key);
     }
 
     /** A token that expired a second ago. */
     public String expired(Role role) {
         long now = clock.millis() / 1_000;
-        return new AccessToken("someone", role, "old", "test", now - LIFE_SECONDS, now - 1).write(key);
+        return new AccessToken("someone", role, true, "old", "test", now - LIFE_SECONDS, now - 1).write(key);
     }
 
     /** A token that was signed with another key. */
     public String forged(Role role) {
         long now = clock.millis() / 1_000;
-        return new AccessToken("someone", role, "forged", "test", now, now + LIFE_SECONDS)
+        return new AccessToken("someone", role, true, "forged", "test", now, now + LIFE_SECONDS)
                 .write(SigningKey.of(Secret.of(new byte[32]), "another"));
     }
 

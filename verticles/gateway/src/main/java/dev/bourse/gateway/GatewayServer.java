@@ -10,7 +10,6 @@ import dev.bourse.gateway.rest.ConnectionGuard;
 import dev.bourse.gateway.rest.RateLimiter;
 import dev.bourse.gateway.rest.RestApi;
 import dev.bourse.gateway.service.AccountAccess;
-import dev.bourse.gateway.service.BookHashCalls;
 import dev.bourse.gateway.service.CalendarCalls;
 import dev.bourse.gateway.service.Calls;
 import dev.bourse.gateway.service.ConfigurationCalls;
@@ -162,7 +161,6 @@ public final class GatewayServer extends VerticleBase {
         new ReadCalls(service, accounts, events).addTo(calls);
         new MarketCalls(service).addTo(calls);
         new CalendarCalls(service, clock).addTo(calls);
-        new BookHashCalls(service, clock).addTo(calls);
         new RiskCalls(service, accounts).addTo(calls);
         new TransferCalls(service, accounts).addTo(calls);
         share(calls, service);

@@ -10,6 +10,7 @@ import dev.bourse.gateway.port.SessionStore;
 import dev.bourse.gateway.service.AccountAccess;
 import dev.bourse.gateway.service.AccountCalls;
 import dev.bourse.gateway.service.Audit;
+import dev.bourse.gateway.service.BookHashCalls;
 import dev.bourse.gateway.service.Calls;
 import dev.bourse.gateway.service.ChangedValues;
 import dev.bourse.gateway.service.DemoCalls;
@@ -132,7 +133,8 @@ final class UserManagement {
         new DemoCalls(options.registration().demo(), calls, changes, passwords, identity, random, clock).addTo();
         new KeyCalls(users, changes, signatures, random, clock).addTo(calls);
         new UserCalls(users, changes, sessions, passwords, random, clock, options.maxUsers()).addTo(calls);
-        new PreferenceCalls(database.preferences(), clock).addTo(calls);
+        new PreferenceCalls(database.preferences(), users, clock).addTo(calls);
+        new BookHashCalls(exchange, users, clock).addTo(calls);
         new DocumentCalls(vertx, users, database.documents()).addTo(calls);
         new AccountCalls(exchange, users, accounts, changes, clock).addTo(calls);
     }

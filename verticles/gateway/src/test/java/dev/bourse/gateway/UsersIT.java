@@ -43,6 +43,32 @@ class UsersIT {
     }
 
     @Test
+    void visitorsCannotUseUpTheBookHashesOfVerifiedUsers() {
+        gateway.openMarket(operator);
+        for (int book = 1; book <= 6; book++) {
+            JsonObject instrument = JsonObject.of(
+                    "symbol", "B" + book, "base", "ACME", "quote", "USD", "tickSize", "1", "lotSize", "1");
+            expect(201, gateway.call("POST", "/v1/instruments", operator, instrument));
+            expect(
+                    book <= 5 ? 200 : 429,
+                    gateway.call("POST", "/v1/instruments/B" + book + "/bookHash", (String) null, null));
+        }
+
+        expect(200, gateway.call("POST", "/v1/instruments/B6/bookHash", auditor, null));
+    }
+
+    @Test
+    void anUnverifiedUserHasLittleRoomForPreferences() {
+        JsonObject user = JsonObject.of("user", "hoarder", "password", TestGateway.PASSWORD);
+        expect(201, gateway.call("POST", "/v1/user", (String) null, user));
+        String token = gateway.logIn("hoarder", TestGateway.PASSWORD);
+        JsonObject large = JsonObject.of("content", '"' + "x".repeat(20_000) + '"');
+
+        expect(200, gateway.call("PUT", "/v1/preferences/first", token, large));
+        expect(409, gateway.call("PUT", "/v1/preferences/second", token, large));
+    }
+
+    @Test
     void preferencesBelongToTheirUserAndAreBounded() {
         String token = gateway.user(operator, "tidy", "trader");
         JsonObject large = JsonObject.of("content", '"' + "x".repeat(65_534) + '"');

@@ -100,6 +100,7 @@ final class MarketDataServer {
         vertx.setPeriodic(CHECK_MILLIS, timer -> sockets.check());
         Router router = Router.router(vertx);
         router.route().handler(this::admit);
+        router.get("/v1/marketdata/orderBook/L2").handler(this::chargeForSize);
         router.get("/v1/marketdata/stream")
                 .handler(context -> history.outage().ifPresentOrElse(context::fail, context::next))
                 .handler(context -> {
@@ -112,6 +113,13 @@ final class MarketDataServer {
 
     private void admit(RoutingContext context) {
         rateLimits.admit(options.access().proxies().client(context.request()), clock.nanos());
+        context.next();
+    }
+
+    /** Charges before the answer is built, so that parallel requests cannot all pass. */
+    private void chargeForSize(RoutingContext context) {
+        Address client = options.access().proxies().client(context.request());
+        rateLimits.charge(client, RestApi.extraRequests(context), clock.nanos());
         context.next();
     }
 

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Test;
 
 /** B7: the chat on two members of a real cluster. */
 class ChatIT {
+    private static final String UNVERIFIED = "newcomer";
+
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final TestSessions gateway = new TestSessions(Clock.SYSTEM);
@@ -66,6 +68,7 @@ class ChatIT {
                     .isEqualTo(LongStream.rangeClosed(1, 13).boxed().toList());
             assertThat(call(second, "eve", "GET", room + "/messages", "").getString("code"))
                     .isEqualTo("unknown-room");
+            assertThatUnverifiedUsersHaveOnlyTheFloor(room);
             gateway.end("bob");
             Eventually.equal(
                     "not-authenticated",
@@ -76,6 +79,16 @@ class ChatIT {
         }
     }
 
+    private void assertThatUnverifiedUsersHaveOnlyTheFloor(String room) {
+        assertThat(call(second, UNVERIFIED, "GET", "", "").getJsonArray("rooms"))
+                .hasSize(1);
+        assertThat(call(second, UNVERIFIED, "POST", "", "{\"name\":\"Mine\"}").getString("code"))
+                .isEqualTo("not-allowed");
+        assertThat(call(second, "ann", "PUT", room + "/members/" + UNVERIFIED, "")
+                        .getString("code"))
+                .isEqualTo("unknown-user");
+    }
+
     private int send(WebGroup web, String room, int number) {
         String message =
                 JsonObject.of("id", "m" + number, "text", "Über " + number).encode();
@@ -84,9 +97,10 @@ class ChatIT {
 
     /** Repeats a call while the server asks for that, as clients do. */
     private JsonObject call(WebGroup web, String user, String method, String path, String body) {
+        String token = user.equals(UNVERIFIED) ? gateway.unverified(user) : gateway.token(user, Role.TRADER, user);
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:" + web.port() + "/v1/chat/rooms" + path))
-                .header("Authorization", "Bearer " + gateway.token(user, Role.TRADER, user))
+                .header("Authorization", "Bearer " + token)
                 .header("Content-Type", "application/json")
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .build();

@@ -20,6 +20,11 @@ public final class TokenBucket {
         atNanos = nowNanos;
     }
 
+    /** Takes more tokens for an expensive request that was admitted. Later requests wait until a debt is paid. */
+    public void charge(long extra) {
+        tokens -= extra;
+    }
+
     /** Takes a token and returns 0. If there is none, returns the nanoseconds until the next one. */
     public long take(long nowNanos) {
         long passed = Math.max(0, nowNanos - atNanos);

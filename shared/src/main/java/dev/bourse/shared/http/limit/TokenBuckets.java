@@ -49,8 +49,7 @@ public final class TokenBuckets<K> {
 
     /** Takes a token of the key, see {@link TokenBucket#take}. */
     public long take(K key, long nowNanos) {
-        long wait = buckets.computeIfAbsent(key, added -> new TokenBucket(perSecond, burst, nowNanos))
-                .take(nowNanos);
+        long wait = bucket(key, nowNanos).take(nowNanos);
         refused += wait > 0 ? 1 : 0;
         return wait;
     }
@@ -61,6 +60,11 @@ public final class TokenBuckets<K> {
         if (wait > 0) {
             throw refusal(wait);
         }
+    }
+
+    /** Takes more tokens of the key, see {@link TokenBucket#charge}. */
+    public void charge(K key, long extra, long nowNanos) {
+        bucket(key, nowNanos).charge(extra);
     }
 
     /** The error for a client that has to wait for the given time. */
@@ -76,5 +80,9 @@ public final class TokenBuckets<K> {
     /** How often there was no token. */
     public long refused() {
         return refused;
+    }
+
+    private TokenBucket bucket(K key, long nowNanos) {
+        return buckets.computeIfAbsent(key, added -> new TokenBucket(perSecond, burst, nowNanos));
     }
 }

@@ -47,7 +47,7 @@ public enum ErrorCode {
     TOO_MANY_ATTEMPTS(429, "Too many passwords were tried. The header Retry-After has the seconds to wait"),
     TOO_MANY_CONNECTIONS(503, "The server has reached its maximum number of WebSocket connections"),
     TOO_MANY_SUBSCRIPTIONS(400, "The connection has reached its maximum number of subscriptions"),
-    TOO_MANY_PREFERENCES(409, "A user can have 64 preferences with 1 MiB in all. Delete one first"),
+    TOO_MANY_PREFERENCES(409, "A user can have 64 preferences with 1 MiB in all, or 32 KiB until verified"),
     TOO_MANY_KEYS(409, "The user has the maximum number of API keys. Revoke one first"),
     TOO_MANY_USERS(503, "The gateway has reached its maximum number of users"),
 
@@ -111,10 +111,13 @@ public enum ErrorCode {
     // Orders.
     UNKNOWN_ORDER(404, "The account has no such order"),
     INVALID_PRICE(400, "A limit price must be above 0. Orders without a limit have no price"),
-    INVALID_QUANTITY(400, "A quantity is above 0 and at most 2^48 lots"),
+    INVALID_QUANTITY(400, "A quantity is above 0 and at most 2^40 lots"),
     INVALID_STOP_PRICE(400, "A stop price is above 0 for stop orders, and absent for others"),
     INVALID_DISPLAY_QUANTITY(400, "A displayed quantity is at most the quantity, and only for orders that can rest"),
-    INVALID_MINIMUM_QUANTITY(400, "A minimum quantity is at most the quantity, for orders that trade on arrival"),
+    INVALID_MINIMUM_QUANTITY(
+            400,
+            "A minimum quantity is at most the quantity,"
+                    + " and not for stop orders, budget orders or market orders with amount"),
     INVALID_TIME_IN_FORCE(400, "The order type does not allow the time in force"),
     INVALID_EXPIRE_TIME(400, "Good-till-date orders need an expire time in the future. Other orders have none"),
     INVALID_POST_ONLY(400, "Only limit orders that can rest can be post-only"),

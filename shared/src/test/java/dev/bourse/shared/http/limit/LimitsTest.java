@@ -21,6 +21,16 @@ class LimitsTest {
     private static final Address PROXY = address("10.0.0.99");
 
     @Test
+    void anExpensiveRequestDelaysTheNextOneEvenBeyondTheBurst() {
+        TokenBuckets<String> buckets = new TokenBuckets<>(10, 3, 100);
+        buckets.admit("a", 0);
+        buckets.charge("a", 21, 0);
+
+        assertThat(buckets.take("a", 0)).isEqualTo(2 * SECOND);
+        assertThat(buckets.take("a", 2 * SECOND)).isZero();
+    }
+
+    @Test
     void aBucketAllowsItsBurstAtOnceAndThenItsRate() {
         TokenBuckets<String> buckets = new TokenBuckets<>(10, 3, 100);
         assertThat(List.of(buckets.take("a", 0), buckets.take("a", 0), buckets.take("a", 0)))

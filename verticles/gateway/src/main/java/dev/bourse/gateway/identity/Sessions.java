@@ -141,6 +141,7 @@ public final class Sessions {
         AccessToken token = new AccessToken(
                 session.user(),
                 users.user(session.user()).orElseThrow().role(),
+                users.isVerified(session.user()),
                 session.id(),
                 issuer,
                 now,

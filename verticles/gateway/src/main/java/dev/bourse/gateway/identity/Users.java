@@ -88,6 +88,11 @@ public final class Users {
         return highestAccount;
     }
 
+    /** Whether a user exists, and was verified or created by an operator. Such a user never expires. */
+    public boolean isVerified(String name) {
+        return user(name).filter(known -> !known.registered()).isPresent();
+    }
+
     /** The number of users that have registered and are not verified yet. */
     public int registered() {
         return registered.size();

@@ -12,8 +12,11 @@ public interface PreferenceStore {
     /** Maximum size of all documents of a user. */
     int MAX_BYTES = 1024 * 1024;
 
+    /** The same for a user who is not verified. Anybody can register thousands of those. */
+    int MAX_UNVERIFIED_BYTES = 32 * 1024;
+
     /** Stores or replaces a document. The result is false if the user would exceed a limit. */
-    Future<Boolean> save(String user, String name, String content);
+    Future<Boolean> save(String user, String name, String content, int maxBytes);
 
     /** A document, empty if the user has none with this name. */
     Future<Optional<String>> read(String user, String name);

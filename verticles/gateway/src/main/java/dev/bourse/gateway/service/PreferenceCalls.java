@@ -1,6 +1,7 @@
 package dev.bourse.gateway.service;
 
 import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.port.PreferenceStore;
 import dev.bourse.shared.http.Reply;
 import dev.bourse.shared.http.limit.TokenBuckets;
@@ -24,11 +25,13 @@ public final class PreferenceCalls {
     private static final int REMEMBERED = 10_000;
 
     private final PreferenceStore store;
+    private final Users users;
     private final Clock clock;
     private final TokenBuckets<String> rates = new TokenBuckets<>(PER_SECOND, BURST, REMEMBERED);
 
-    public PreferenceCalls(PreferenceStore store, Clock clock) {
+    public PreferenceCalls(PreferenceStore store, Users users, Clock clock) {
         this.store = store;
+        this.users = users;
         this.clock = clock;
     }
 
@@ -60,7 +63,8 @@ public final class PreferenceCalls {
         } catch (DecodeException notJson) {
             throw request.body().invalid("content", "JSON as text");
         }
-        return store.save(user, name(request), content).map(saved -> {
+        int maxBytes = users.isVerified(user) ? PreferenceStore.MAX_BYTES : PreferenceStore.MAX_UNVERIFIED_BYTES;
+        return store.save(user, name(request), content, maxBytes).map(saved -> {
             if (!saved) {
                 throw Problem.of(ErrorCode.TOO_MANY_PREFERENCES);
             }

@@ -20,8 +20,8 @@ final class DatabasePreferenceStore implements PreferenceStore {
     }
 
     @Override
-    public Future<Boolean> save(String user, String name, String content) {
-        return tables.execute(SAVE, Tuple.of(user, name, content, MAX_DOCUMENTS, MAX_BYTES))
+    public Future<Boolean> save(String user, String name, String content, int maxBytes) {
+        return tables.execute(SAVE, Tuple.of(user, name, content, MAX_DOCUMENTS, maxBytes))
                 .map(rows -> rows.iterator().next().getBoolean(0));
     }
 

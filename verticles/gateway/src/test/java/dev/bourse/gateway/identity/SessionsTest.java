@@ -110,7 +110,7 @@ class SessionsTest {
         AccessToken read =
                 AccessToken.read(token, sessions.verifying(), NOW / 1_000).orElseThrow();
         AccessToken operator =
-                new AccessToken("ann", Role.OPERATOR, "s1-0", read.issuer(), NOW / 1_000, NOW / 1_000 + 300);
+                new AccessToken("ann", Role.OPERATOR, true, "s1-0", read.issuer(), NOW / 1_000, NOW / 1_000 + 300);
         SigningKey ofPublicKey =
                 SigningKey.of(Secret.ofText(sessions.verifying().text()), "access-token");
         assertThat(sessions.principal(operator.write(ofPublicKey), NOW)).isEmpty();

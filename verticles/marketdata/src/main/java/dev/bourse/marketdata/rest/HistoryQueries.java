@@ -69,7 +69,7 @@ public final class HistoryQueries {
     private record Orders(long number, long time, List<RestingOrder> orders) {}
 
     Future<JsonObject> books(InstrumentDefinition of, Query query, int depth) {
-        int limit = query.number("limit", 100);
+        int limit = query.books();
         return queryMarket(market -> {
                     BookHistory history = market(market, of).history();
                     boolean complete = query.from() >= market.completeSince()

@@ -6,6 +6,8 @@ import dev.bourse.shared.http.problem.Problem;
 
 /** The parameters of a request that conforms to the OpenAPI contract, with checks that the contract cannot express. */
 record Query(ApiRequest request) {
+    private static final int LEVELS_PER_REQUEST = 300;
+    private static final int MAX_EXTRA_REQUESTS = 100;
 
     /** Rejects an empty time range, and a depth that the client may not read. */
     void check(Entitlements.Grant grant) {
@@ -23,6 +25,21 @@ record Query(ApiRequest request) {
 
     int depth() {
         return number("depth", Entitlements.PUBLIC_DEPTH);
+    }
+
+    int books() {
+        return number("limit", 100);
+    }
+
+    /** The cost of past books in requests. This alone also works before the contract has checked the parameters. */
+    int extraRequests() {
+        try {
+            return isHistorical()
+                    ? Math.clamp((long) books() * depth() / LEVELS_PER_REQUEST, 0, MAX_EXTRA_REQUESTS)
+                    : 0;
+        } catch (NumberFormatException rejectedLater) {
+            return 0;
+        }
     }
 
     /** Whether the request asks for past data. */

@@ -1,10 +1,12 @@
 package dev.bourse.marketdata.rest;
 
 import dev.bourse.marketdata.market.InstrumentSnapshot;
+import dev.bourse.shared.http.ApiRequest;
 import dev.bourse.shared.http.Contract;
 import dev.bourse.shared.http.ContractRouter;
 import dev.bourse.shared.http.Operations;
 import dev.bourse.shared.http.Reply;
+import dev.bourse.shared.http.Requests;
 import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
 import io.vertx.core.Future;
@@ -12,6 +14,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.function.Function;
 
@@ -41,6 +44,11 @@ public final class RestApi {
                 .put("candles", answering(this::candles))
                 .put("trades", answering(this::trades));
         return ContractRouter.create(vertx, contract, operations);
+    }
+
+    /** The number of further requests that a request for a book counts as, because of its size. */
+    public static int extraRequests(RoutingContext context) {
+        return new Query(new ApiRequest(Requests.parameters(context), null, null)).extraRequests();
     }
 
     private Operations.Handler answering(Function<Query, Future<JsonObject>> answers) {

@@ -25,7 +25,7 @@ final class AuditorSession implements SessionSource {
         this.key = key;
         this.clock = clock;
         long now = clock.millis() / 1_000;
-        token = new AccessToken(NAME, Role.AUDITOR, NAME, NAME, now, now + VALID.toSeconds()).write(key);
+        token = new AccessToken(NAME, Role.AUDITOR, true, NAME, NAME, now, now + VALID.toSeconds()).write(key);
     }
 
     /** Opens a session with a new random key. */

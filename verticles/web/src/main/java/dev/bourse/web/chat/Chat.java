@@ -103,7 +103,9 @@ final class Chat {
     Future<RoomQueue> add(String id, String member, String caller) {
         return cache.get(USER + member).compose(seen -> {
             if (seen.isEmpty()) {
-                throw Problem.of(ErrorCode.UNKNOWN_USER, "No user named " + member + " has opened the chat")
+                throw Problem.of(
+                                ErrorCode.UNKNOWN_USER,
+                                "No user named " + member + " is verified and has opened the chat")
                         .field("user");
             }
             return change(id, new Content(caller, Kind.ADDED, "", member), room -> room.with(member, caller));

@@ -1,5 +1,6 @@
 package dev.bourse.web.chat;
 
+import dev.bourse.shared.access.AccessToken;
 import dev.bourse.shared.access.SessionReader;
 import dev.bourse.shared.access.VerifyingKey;
 import dev.bourse.shared.cluster.Node;
@@ -101,9 +102,12 @@ public final class ChatService {
                 .put("removeChatMember", signedIn(writes, this::remove));
     }
 
-    private Future<JsonObject> rooms(String user, ApiRequest request) {
-        return chat.enter(user)
-                .compose(entered -> changeOf(user, request.text("version").orElse("")))
+    private Future<JsonObject> rooms(AccessToken caller, ApiRequest request) {
+        String user = caller.user();
+        // An unverified user must not become a member, because the name can expire and go to somebody else.
+        Future<?> entering = caller.verified() ? chat.enter(user) : Future.succeededFuture();
+        return entering.compose(
+                        entered -> changeOf(user, request.text("version").orElse("")))
                 .map(changed -> JsonObject.of(
                         "version",
                         version(user),
@@ -113,32 +117,38 @@ public final class ChatService {
                                 .toList())));
     }
 
-    private Future<JsonObject> messages(String user, ApiRequest request) {
-        return chat.read(request.required("room"), user, request.whole("after", 0))
+    private Future<JsonObject> messages(AccessToken caller, ApiRequest request) {
+        return chat.read(request.required("room"), caller.user(), request.whole("after", 0))
                 .map(found -> JsonObject.of(
                         "messages",
                         new JsonArray(found.stream().map(ChatMessage::toJson).toList())));
     }
 
-    private Future<JsonObject> create(String user, ApiRequest request) {
-        return chat.create(UUID.randomUUID().toString(), field(request, "name"), user)
+    private Future<JsonObject> create(AccessToken caller, ApiRequest request) {
+        if (!caller.verified()) {
+            throw Problem.of(
+                    ErrorCode.NOT_ALLOWED,
+                    "Private rooms need a verified account. If yours was just verified, try again in a few minutes");
+        }
+        return chat.create(UUID.randomUUID().toString(), field(request, "name"), caller.user())
                 .map(ChatService::toJson);
     }
 
-    private Future<JsonObject> send(String user, ApiRequest request) {
-        var text = new ChatMessage.Content(user, ChatMessage.Kind.TEXT, field(request, "id"), field(request, "text"));
+    private Future<JsonObject> send(AccessToken caller, ApiRequest request) {
+        var text = new ChatMessage.Content(
+                caller.user(), ChatMessage.Kind.TEXT, field(request, "id"), field(request, "text"));
         return chat.send(request.required("room"), text)
                 .map(ChatMessage::toJson)
                 .onSuccess(stored -> sent.increment());
     }
 
-    private Future<JsonObject> add(String user, ApiRequest request) {
-        return chat.add(request.required("room"), request.required("user"), user)
+    private Future<JsonObject> add(AccessToken caller, ApiRequest request) {
+        return chat.add(request.required("room"), request.required("user"), caller.user())
                 .map(ChatService::toJson);
     }
 
-    private Future<JsonObject> remove(String user, ApiRequest request) {
-        return chat.remove(request.required("room"), request.required("user"), user)
+    private Future<JsonObject> remove(AccessToken caller, ApiRequest request) {
+        return chat.remove(request.required("room"), request.required("user"), caller.user())
                 .map(ChatService::toJson);
     }
 
@@ -175,7 +185,7 @@ public final class ChatService {
     }
 
     private Operations.Handler signedIn(
-            TokenBuckets<String> rates, BiFunction<String, ApiRequest, Future<JsonObject>> answer) {
+            TokenBuckets<String> rates, BiFunction<AccessToken, ApiRequest, Future<JsonObject>> answer) {
         return request -> {
             if (calls >= MAX_CALLS) {
                 failures.increment();
@@ -184,10 +194,9 @@ public final class ChatService {
             calls++;
             return followSessions()
                     .compose(known -> {
-                        String user = BearerTokens.require(sessions, request.authorization(), clock.millis())
-                                .user();
-                        rates.admit(user, clock.nanos());
-                        return answer.apply(user, request);
+                        AccessToken caller = BearerTokens.require(sessions, request.authorization(), clock.millis());
+                        rates.admit(caller.user(), clock.nanos());
+                        return answer.apply(caller, request);
                     })
                     .onComplete(answered -> calls--)
                     .map(Reply::ok)
