@@ -67,6 +67,21 @@ describe('the connection', () => {
     await untilConnected(page);
   });
 
+  it('is shown by chart, signals and alerts in each of its states', async () => {
+    const { page, network } = await open({ path: '?panels=chart,signals,alerts#AERO01' });
+    const expectAll = (status: string): Promise<void> =>
+      expect(page.locator(`[data-panel][data-status=${status}]`)).toHaveCount(3);
+
+    network.rewrite(BRIDGE, (message) => message.replace('"skipped":0', '"skipped":1'));
+    await expectAll('conflated');
+    network.rewrite(BRIDGE, (message) => message.replace('"live":true', '"live":false'));
+    await expectAll('stale');
+    network.disconnect();
+    await expectAll('disconnected');
+    network.restore();
+    await expectAll('ready');
+  });
+
   it('works behind a proxy that blocks WebSockets', async () => {
     const { network } = await openLive({ prepare: ({ network }) => network.disconnect(/websocket$|stream$/) });
 
