@@ -13,7 +13,8 @@ describe('the running system', () => {
     await expect(cluster.getByRole('group', { name: 'Engines' })).toContainText('crossover');
     await expect(cluster.getByRole('group', { name: 'Kills' })).toContainText('./bourse start demo');
     await queues.getByRole('radio', { name: 'Queued' }).press('ArrowRight');
-    await expect(queues.getByRole('row', { name: 'gateway.outputs.missed 0' })).toBeVisible();
+    const missed = queues.getByRole('row').filter({ has: page.getByTitle('gateway.outputs.missed', { exact: true }) });
+    await expect(missed.locator('td, th').nth(1)).toHaveText('0');
     await expectUsable(page, '[data-panel=cluster]');
 
     network.disconnect();
