@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.bourse.checks.Repository;
 import java.io.IOException;
+import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +43,16 @@ class ArchitectureTest {
                         "exchange.core")
                 .hasSizeGreaterThan(15);
         assertThat(Packages.WIRING_IN_CORE).allMatch(CLASSES::contain);
+    }
+
+    /** Any member may have to read a value of a map, and only {@code shared} is in every jar. */
+    @Test
+    void valuesOfTheClusterAreShared() {
+        assertThat(CLASSES.stream()
+                        .filter(type -> type.isRecord() && type.isAssignableTo(Serializable.class))
+                        .map(type -> type.getName()))
+                .isNotEmpty()
+                .allMatch(name -> name.startsWith(ROOT + ".shared."));
     }
 
     @Test

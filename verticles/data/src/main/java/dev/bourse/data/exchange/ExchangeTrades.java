@@ -18,6 +18,7 @@ import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.exchange.state.OutputListener;
+import dev.bourse.shared.instrument.ExchangeListing;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.TickFlags;
 import java.util.ArrayList;
@@ -38,12 +39,12 @@ public final class ExchangeTrades implements ExchangeModel, OutputListener {
 
     private final InstrumentDirectory instruments;
     private final Map<Integer, Integer> assetDecimals;
-    private final Map<Integer, ListedInstrument> listed;
+    private final Map<Integer, ExchangeListing> listed;
     private final OutputCounters counters;
     private final OutputDecoder decoder = new OutputDecoder(this);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     /** Local copies of {@code listed}, which may be remote. */
-    private final Int2ObjectHashMap<ListedInstrument> known = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<ExchangeListing> known = new Int2ObjectHashMap<>();
 
     private final Int2ObjectHashMap<TradeScale> scales = new Int2ObjectHashMap<>();
     private final List<ExchangeTick> ticks = new ArrayList<>();
@@ -63,7 +64,7 @@ public final class ExchangeTrades implements ExchangeModel, OutputListener {
     public ExchangeTrades(
             InstrumentDirectory instruments,
             Map<Integer, Integer> assetDecimals,
-            Map<Integer, ListedInstrument> listed,
+            Map<Integer, ExchangeListing> listed,
             OutputCounters counters) {
         this.instruments = instruments;
         this.assetDecimals = assetDecimals;
@@ -108,7 +109,7 @@ public final class ExchangeTrades implements ExchangeModel, OutputListener {
 
             @Override
             public void instrument(ExchangeInstrument of) {
-                list(new ListedInstrument(
+                list(new ExchangeListing(
                         of.id(),
                         of.symbol(),
                         decimals(of.base()),
@@ -142,7 +143,7 @@ public final class ExchangeTrades implements ExchangeModel, OutputListener {
 
     @Override
     public void onInstrumentAdded(InstrumentAddedDecoder event) {
-        list(new ListedInstrument(
+        list(new ExchangeListing(
                 event.instrumentId(),
                 event.symbol(),
                 decimals(event.baseAssetId()),
@@ -183,7 +184,7 @@ public final class ExchangeTrades implements ExchangeModel, OutputListener {
         return resting.side() == Side.SELL ? TickFlags.BUY : TickFlags.SELL;
     }
 
-    private void list(ListedInstrument instrument) {
+    private void list(ExchangeListing instrument) {
         listed.put(instrument.id(), instrument);
         known.put(instrument.id(), instrument);
         scales.remove(instrument.id());
@@ -203,7 +204,7 @@ public final class ExchangeTrades implements ExchangeModel, OutputListener {
             scales.clear();
         }
         TradeScale scale = scales.get(id);
-        ListedInstrument instrument = scale == null ? instrument(id) : null;
+        ExchangeListing instrument = scale == null ? instrument(id) : null;
         if (instrument != null) {
             scale = TradeScale.of(instrument, find(instrument));
             scales.put(id, scale);
@@ -211,8 +212,8 @@ public final class ExchangeTrades implements ExchangeModel, OutputListener {
         return scale;
     }
 
-    private @Nullable ListedInstrument instrument(int id) {
-        ListedInstrument found = known.get(id);
+    private @Nullable ExchangeListing instrument(int id) {
+        ExchangeListing found = known.get(id);
         if (found == null) {
             found = listed.get(id);
             if (found != null) {
@@ -222,12 +223,12 @@ public final class ExchangeTrades implements ExchangeModel, OutputListener {
         return found;
     }
 
-    private Optional<Instrument> find(ListedInstrument instrument) {
+    private Optional<Instrument> find(ExchangeListing instrument) {
         return instruments.find(instrument.symbol()).or(() -> instrument.draft().flatMap(instruments::findOrAdd));
     }
 
     private String text(ExecutedDecoder event) {
-        ListedInstrument instrument = instrument(event.instrumentId());
+        ExchangeListing instrument = instrument(event.instrumentId());
         return "output " + (number + 1) + ": match " + event.matchId() + " of "
                 + (instrument == null ? "instrument " + event.instrumentId() : instrument.symbol()) + ", "
                 + event.quantity() + " lots at " + event.price() + " ticks";

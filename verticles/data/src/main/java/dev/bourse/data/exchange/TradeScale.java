@@ -1,6 +1,7 @@
 package dev.bourse.data.exchange;
 
 import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.shared.instrument.ExchangeListing;
 import dev.bourse.shared.instrument.Instrument;
 import java.math.BigDecimal;
 import java.util.Optional;
@@ -18,7 +19,7 @@ record TradeScale(int instrument, long priceFactor, long sizeFactor, RecordVerdi
      * The factors between the two instruments. Rejects all trades if there is no such instrument or it has too few
      * decimals.
      */
-    static TradeScale of(ListedInstrument listed, Optional<Instrument> known) {
+    static TradeScale of(ExchangeListing listed, Optional<Instrument> known) {
         if (known.isEmpty()) {
             return rejecting(listed.draft().isPresent() ? RecordVerdict.UNKNOWN_SYMBOL : RecordVerdict.SYMBOL);
         }

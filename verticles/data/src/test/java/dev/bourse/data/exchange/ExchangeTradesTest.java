@@ -7,6 +7,7 @@ import dev.bourse.data.record.InstrumentDirectory;
 import dev.bourse.data.record.RecordCounters;
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.RejectionListener;
+import dev.bourse.shared.instrument.ExchangeListing;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.InstrumentDraft;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ class ExchangeTradesTest {
 
     private final KnownInstruments known = new KnownInstruments();
     private final Map<Integer, Integer> assets = new HashMap<>();
-    private final Map<Integer, ListedInstrument> listed = new HashMap<>();
+    private final Map<Integer, ExchangeListing> listed = new HashMap<>();
     private final OutputCounters counters = new OutputCounters(new RecordCounters(RejectionListener.NONE));
     private final ExchangeTrades trades = trades();
 
@@ -98,11 +99,11 @@ class ExchangeTradesTest {
         take(trades, 1, last());
 
         assertThat(known.instruments.get("S3/USD")).isEqualTo(new Instrument(2, "S3/USD", 2, 0, 1, 1, 0));
-        assertThat(new ListedInstrument(1, "BTC/USD", 8, 2, 100_000, 5).draft())
+        assertThat(new ExchangeListing(1, "BTC/USD", 8, 2, 100_000, 5).draft())
                 .contains(new InstrumentDraft("BTC/USD", 0, 3, 50, 1, 0));
-        assertThat(new ListedInstrument(1, "A", 0, 2, 3, 1).draft()).isEmpty();
-        assertThat(new ListedInstrument(1, "A", 25, 2, 1, 1).draft()).isEmpty();
-        assertThat(new ListedInstrument(1, "A,B", 0, 2, 1, 1).draft()).isEmpty();
+        assertThat(new ExchangeListing(1, "A", 0, 2, 3, 1).draft()).isEmpty();
+        assertThat(new ExchangeListing(1, "A", 25, 2, 1, 1).draft()).isEmpty();
+        assertThat(new ExchangeListing(1, "A,B", 0, 2, 1, 1).draft()).isEmpty();
     }
 
     @Test
@@ -118,12 +119,12 @@ class ExchangeTradesTest {
 
     @Test
     void anOutputCanBeAppliedAgainIfItsInstrumentCouldNotBeStored() {
-        Map<Integer, ListedInstrument> failing = new HashMap<>() {
+        Map<Integer, ExchangeListing> failing = new HashMap<>() {
             private static final long serialVersionUID = 1L;
             private int failures = 2;
 
             @Override
-            public ListedInstrument put(Integer id, ListedInstrument instrument) {
+            public ExchangeListing put(Integer id, ExchangeListing instrument) {
                 if (failures-- > 0) {
                     throw new IllegalStateException("no quorum");
                 }

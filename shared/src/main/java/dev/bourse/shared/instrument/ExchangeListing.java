@@ -1,13 +1,11 @@
-package dev.bourse.data.exchange;
+package dev.bourse.shared.instrument;
 
-import dev.bourse.shared.instrument.Decimals;
-import dev.bourse.shared.instrument.InstrumentDraft;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.util.Optional;
 
 /**
- * An instrument as listed on the exchange.
+ * An instrument as listed on the exchange. It is a value in a map of the cluster, so every member needs this class.
  *
  * @param id id of the instrument on the exchange
  * @param symbol symbol of the instrument
@@ -16,17 +14,17 @@ import java.util.Optional;
  * @param lotBaseUnits smallest units of the base asset in one lot
  * @param tickQuoteUnits price step of one lot, in smallest units of the quote asset
  */
-public record ListedInstrument(
+public record ExchangeListing(
         int id, String symbol, int baseDecimals, int quoteDecimals, long lotBaseUnits, long tickQuoteUnits)
         implements Serializable {
 
     /** One lot in whole units of the base asset. */
-    BigDecimal lotSize() {
+    public BigDecimal lotSize() {
         return plain(BigDecimal.valueOf(lotBaseUnits, baseDecimals));
     }
 
     /** The price step of a whole unit of the base asset. Empty if it is not a finite decimal. */
-    Optional<BigDecimal> tickSize() {
+    public Optional<BigDecimal> tickSize() {
         try {
             return Optional.of(plain(BigDecimal.valueOf(tickQuoteUnits, quoteDecimals)
                     .divide(BigDecimal.valueOf(lotBaseUnits, baseDecimals))));
