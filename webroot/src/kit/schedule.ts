@@ -1,27 +1,16 @@
-import { Turns } from './turns.ts';
-
-const turns = new Turns();
-
-/**
- * Returns a function that runs the work in a coming animation frame, once for any number of calls. In answer to the
- * user, it is the next frame.
- */
+/** Returns a function that runs the work in the next animation frame, once for any number of calls. */
 export function onNextFrame(work: () => void): () => void {
-  return () => {
-    if (turns.isEmpty) {
-      requestAnimationFrame(drawFrame);
-    }
-    const { event } = globalThis;
-    turns.add(work, performance.now(), event?.target instanceof Element);
+  let isPlanned = false;
+  const run = (): void => {
+    isPlanned = false;
+    work();
   };
-}
-
-function drawFrame(): void {
-  // As tasks of their own, they do not fail together.
-  turns.take(performance.now()).forEach((work) => queueMicrotask(work));
-  if (!turns.isEmpty) {
-    requestAnimationFrame(drawFrame);
-  }
+  return () => {
+    if (!isPlanned) {
+      isPlanned = true;
+      requestAnimationFrame(run);
+    }
+  };
 }
 
 /** Runs the work now, and again `pause` milliseconds after each run, until the signal aborts. */

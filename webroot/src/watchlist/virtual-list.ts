@@ -1,4 +1,3 @@
-import { onNextFrame } from '../kit/schedule.ts';
 import { MARGIN, scrollToShow, visibleSpan, widen, type Span } from './geometry.ts';
 
 /** A reused row. Its element stays, and its content changes. */
@@ -23,6 +22,7 @@ export class VirtualList {
   scrollTop = 0;
 
   private total = 0;
+  private scheduled = false;
   private rows: RowView[] = [];
   private indexes: number[] = [];
 
@@ -52,8 +52,16 @@ export class VirtualList {
     }
   }
 
-  /** Renders all rows in a coming animation frame. */
-  readonly refresh = onNextFrame(() => this.render());
+  /** Renders all rows in the next animation frame. */
+  refresh(): void {
+    if (!this.scheduled) {
+      this.scheduled = true;
+      requestAnimationFrame(() => {
+        this.scheduled = false;
+        this.render();
+      });
+    }
+  }
 
   scrollTo(position: number): void {
     this.viewport.scrollTop = position;
