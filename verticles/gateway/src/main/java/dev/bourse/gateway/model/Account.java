@@ -23,6 +23,7 @@ public final class Account {
     boolean killed;
     Limits limits = Limits.NONE;
     boolean closed;
+    int firm;
     long kycMicros;
     /** Number of the newest event that was deleted, 0 if all are stored. */
     long forgotten;
@@ -35,6 +36,11 @@ public final class Account {
 
     public int id() {
         return id;
+    }
+
+    /** The number of the account's firm, 0 if it has none. */
+    public int firm() {
+        return firm;
     }
 
     public Kyc kyc() {

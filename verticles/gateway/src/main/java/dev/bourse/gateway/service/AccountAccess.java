@@ -33,6 +33,34 @@ public final class AccountAccess {
                         Problem.of(ErrorCode.NO_ACCOUNT, "The user has no account yet. POST /v1/account opens one"));
     }
 
+    /** Whether the caller may place, change and cancel the orders of an account. The answer can change at any time. */
+    public boolean mayTrade(Principal principal, int account) {
+        return users.ofAccount(account)
+                .filter(owner -> owner.name().equals(principal.user()))
+                .isPresent();
+    }
+
+    /** Whether the caller may see an account. The answer can change at any time. */
+    public boolean mayRead(Principal principal, int account) {
+        return principal.role() == Role.OPERATOR || principal.role() == Role.AUDITOR || mayTrade(principal, account);
+    }
+
+    /** The account that an order names, or the caller's own one for 0. Fails if the caller may not trade for it. */
+    public int trading(Principal principal, int named) {
+        int account = named == 0 ? own(principal) : named;
+        if (!mayTrade(principal, account)) {
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "The user may not trade for the account " + account)
+                    .field("account");
+        }
+        return account;
+    }
+
+    /** The account in the field {@code account} of the body or the parameters, otherwise the caller's own one. */
+    public int trading(Request request) {
+        Fields fields = request.body().has("account") ? request.body() : request.parameters();
+        return trading(request.principal(), (int) fields.whole("account", 1, MAX_ACCOUNT, 0));
+    }
+
     /** The account to read: a trader's own one, or for other roles the one in the parameter {@code account}. */
     Account read(Principal principal, Fields parameters) {
         if (principal.role() != Role.TRADER) {
