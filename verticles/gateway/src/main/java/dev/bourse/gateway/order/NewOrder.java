@@ -81,17 +81,17 @@ public record NewOrder(
 
     private static OrderOptions options(Fields fields, ListedInstrument instrument, boolean oco, long connectionId) {
         Step tick = instrument.tick();
-        return new OrderOptions(
-                fields.steps("amount", instrument.quote().step()),
-                oco ? fields.steps("stopPrice", tick) : 0,
-                fields.steps("stopLimitPrice", tick),
-                fields.steps("trailingDistance", tick),
-                fields.whole("trailingBps", 1, Long.MAX_VALUE, 0),
-                fields.steps("takeProfitPrice", tick),
-                fields.steps("stopLossPrice", tick),
-                fields.steps("stopLossLimitPrice", tick),
-                connectionId,
-                0);
+        return OrderOptions.builder()
+                .amount(fields.steps("amount", instrument.quote().step()))
+                .ocoStopPrice(oco ? fields.steps("stopPrice", tick) : 0)
+                .ocoLimitPrice(fields.steps("stopLimitPrice", tick))
+                .trailingDistance(fields.steps("trailingDistance", tick))
+                .trailingBps(fields.whole("trailingBps", 1, Long.MAX_VALUE, 0))
+                .takeProfitPrice(fields.steps("takeProfitPrice", tick))
+                .stopLossPrice(fields.steps("stopLossPrice", tick))
+                .stopLossLimitPrice(fields.steps("stopLossLimitPrice", tick))
+                .connectionId(connectionId)
+                .build();
     }
 
     public boolean isBuy() {

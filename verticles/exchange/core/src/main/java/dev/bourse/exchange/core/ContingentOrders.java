@@ -103,7 +103,7 @@ final class ContingentOrders {
         for (int number : byNumber.keySet().stream().sorted().toList()) {
             ContingentOrder order = get(number);
             out.putLong(number);
-            order.options.copy().save(out);
+            order.options.build().save(out);
             out.putLong(order.exitId);
             if (order.isQueued()) {
                 out.putLong(order.key);

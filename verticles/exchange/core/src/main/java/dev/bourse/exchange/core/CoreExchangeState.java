@@ -162,7 +162,7 @@ final class CoreExchangeState implements ExchangeState {
                 image.filled,
                 orders.held(number),
                 image.postOnly,
-                orders.hasOptions(number) ? state.contingent.get(number).options.copy() : OrderOptions.NONE);
+                orders.hasOptions(number) ? state.contingent.get(number).options.build() : OrderOptions.NONE);
     }
 
     /**

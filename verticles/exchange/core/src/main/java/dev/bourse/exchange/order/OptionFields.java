@@ -4,7 +4,7 @@ import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.protocol.OrderOptionsSetEncoder;
 import dev.bourse.exchange.protocol.PlaceOrderWithOptionsDecoder;
 
-/** The fields of {@link OrderOptions} as a reusable object, so that the core allocates nothing. */
+/** The builder of {@link OrderOptions}. It can be read and reused, so that the core allocates nothing. */
 public final class OptionFields {
     public long amount;
     public long ocoStopPrice;
@@ -16,6 +16,66 @@ public final class OptionFields {
     public long stopLossLimitPrice;
     public long connectionId;
     public long parentId;
+
+    /** Sets the amount in quote units from which the core calculates the quantity. */
+    public OptionFields amount(long value) {
+        amount = value;
+        return this;
+    }
+
+    /** Sets the stop price in ticks at which the stop leg replaces the limit leg. */
+    public OptionFields ocoStopPrice(long value) {
+        ocoStopPrice = value;
+        return this;
+    }
+
+    /** Sets the limit of the stop leg in ticks. A buy needs it. */
+    public OptionFields ocoLimitPrice(long value) {
+        ocoLimitPrice = value;
+        return this;
+    }
+
+    /** Sets the distance from the best traded price in ticks. */
+    public OptionFields trailingDistance(long value) {
+        trailingDistance = value;
+        return this;
+    }
+
+    /** Sets the distance from the best traded price in basis points. */
+    public OptionFields trailingBps(long value) {
+        trailingBps = value;
+        return this;
+    }
+
+    /** Sets the limit of the exit order in ticks. */
+    public OptionFields takeProfitPrice(long value) {
+        takeProfitPrice = value;
+        return this;
+    }
+
+    /** Sets the stop price of the exit order in ticks. */
+    public OptionFields stopLossPrice(long value) {
+        stopLossPrice = value;
+        return this;
+    }
+
+    /** Sets the limit of the exit order after its stop price in ticks. */
+    public OptionFields stopLossLimitPrice(long value) {
+        stopLossLimitPrice = value;
+        return this;
+    }
+
+    /** Sets the connection whose cancel timer cancels the order. */
+    public OptionFields connectionId(long value) {
+        connectionId = value;
+        return this;
+    }
+
+    /** Sets the bracket order of an exit order. */
+    public OptionFields parentId(long value) {
+        parentId = value;
+        return this;
+    }
 
     /** Reads the options of a command. */
     public void read(PlaceOrderWithOptionsDecoder command) {
@@ -74,7 +134,7 @@ public final class OptionFields {
     }
 
     /** Returns an immutable copy. */
-    public OrderOptions copy() {
+    public OrderOptions build() {
         return new OrderOptions(
                 amount,
                 ocoStopPrice,

@@ -31,36 +31,34 @@ public record OrderOptions(
         long connectionId,
         long parentId) {
     /** The options of a plain order. */
-    public static final OrderOptions NONE = new OrderOptions(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    public static final OrderOptions NONE = builder().build();
+
+    /** Starts with no option set: {@code OrderOptions.builder().trailingBps(50).build()}. */
+    public static OptionFields builder() {
+        return new OptionFields();
+    }
 
     /** Returns the options in an output. */
     public static OrderOptions of(OrderOptionsSetDecoder event) {
-        return new OrderOptions(
-                event.amount(),
-                event.ocoStopPrice(),
-                event.ocoLimitPrice(),
-                event.trailingDistance(),
-                event.trailingBps(),
-                event.takeProfitPrice(),
-                event.stopLossPrice(),
-                event.stopLossLimitPrice(),
-                event.connectionId(),
-                event.parentId());
+        return builder()
+                .amount(event.amount())
+                .ocoStopPrice(event.ocoStopPrice())
+                .ocoLimitPrice(event.ocoLimitPrice())
+                .trailingDistance(event.trailingDistance())
+                .trailingBps(event.trailingBps())
+                .takeProfitPrice(event.takeProfitPrice())
+                .stopLossPrice(event.stopLossPrice())
+                .stopLossLimitPrice(event.stopLossLimitPrice())
+                .connectionId(event.connectionId())
+                .parentId(event.parentId())
+                .build();
     }
 
     /** Returns the same options for another connection, or with 0 for none. */
     public OrderOptions withConnection(long id) {
-        return new OrderOptions(
-                amount,
-                ocoStopPrice,
-                ocoLimitPrice,
-                trailingDistance,
-                trailingBps,
-                takeProfitPrice,
-                stopLossPrice,
-                stopLossLimitPrice,
-                id,
-                parentId);
+        OptionFields fields = builder();
+        fields.set(this);
+        return fields.connectionId(id).build();
     }
 
     /** Writes the options into a command. Only the core sets a parent. */
@@ -103,16 +101,17 @@ public record OrderOptions(
         if (in.getFlag("plain order")) {
             return NONE;
         }
-        return new OrderOptions(
-                in.getLong(),
-                in.getLong(),
-                in.getLong(),
-                in.getLong(),
-                in.getLong(),
-                in.getLong(),
-                in.getLong(),
-                in.getLong(),
-                in.getLong(),
-                in.getLong());
+        return builder()
+                .amount(in.getLong())
+                .ocoStopPrice(in.getLong())
+                .ocoLimitPrice(in.getLong())
+                .trailingDistance(in.getLong())
+                .trailingBps(in.getLong())
+                .takeProfitPrice(in.getLong())
+                .stopLossPrice(in.getLong())
+                .stopLossLimitPrice(in.getLong())
+                .connectionId(in.getLong())
+                .parentId(in.getLong())
+                .build();
     }
 }
