@@ -8,6 +8,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.net.KeyCertOptions;
+import io.vertx.core.net.NetServer;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.ServerSSLOptions;
 import java.io.ByteArrayInputStream;
@@ -19,6 +20,9 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 import javax.net.ssl.X509KeyManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +41,7 @@ public final class Certificate {
     private final Path certificate;
     private final Path key;
     private final Counter renewals;
+    private final List<Function<KeyCertOptions, Future<Boolean>>> servers = new ArrayList<>();
     private volatile boolean broken;
     private Pair current = Pair.NONE;
     private Pair rejected = Pair.NONE;
@@ -69,18 +74,31 @@ public final class Certificate {
      * @param options the server's other TLS options
      */
     public void renew(HttpServer server, ServerSSLOptions options) {
-        vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> update(server, options));
+        renew(keys -> server.updateSSLOptions(options.copy().setKeyCertOptions(keys), true));
     }
 
-    /** Checks the files once. The result is true if the server now uses a new certificate. */
-    Future<Boolean> update(HttpServer server, ServerSSLOptions options) {
+    /** The same for a TCP server. Several servers can share a certificate. */
+    public void renew(NetServer server, ServerSSLOptions options) {
+        renew(keys -> server.updateSSLOptions(options.copy().setKeyCertOptions(keys), true));
+    }
+
+    private void renew(Function<KeyCertOptions, Future<Boolean>> server) {
+        if (servers.isEmpty()) {
+            vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> update());
+        }
+        servers.add(server);
+    }
+
+    /** Checks the files once. The result is true if the servers now use a new certificate. */
+    Future<Boolean> update() {
         return vertx.executeBlocking(this::read).compose(read -> {
             if (read.equals(current) || read.equals(rejected)) {
                 broken = !read.equals(current);
                 return Future.succeededFuture(false);
             }
             return vertx.executeBlocking(() -> validate(read))
-                    .compose(usable -> server.updateSSLOptions(options.copy().setKeyCertOptions(usable), true))
+                    .compose(usable -> Future.all(
+                            servers.stream().map(server -> server.apply(usable)).toList()))
                     .map(updated -> {
                         current = read;
                         broken = false;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** An account with its balances, positions, orders and events. Not thread-safe. */
-public final class Account {
+public final class Account implements EventHistory {
     private final int id;
     final TreeMap<Integer, Balance> balances = new TreeMap<>();
     final TreeMap<Integer, Position> positions = new TreeMap<>();
@@ -95,12 +95,12 @@ public final class Account {
         return Optional.ofNullable(byClientOrderId.get(clientOrderId));
     }
 
-    /** The stored events, oldest first. */
+    @Override
     public EventRing events() {
         return events;
     }
 
-    /** The number of the newest event that was deleted, 0 if all are stored. */
+    @Override
     public long forgotten() {
         return forgotten;
     }

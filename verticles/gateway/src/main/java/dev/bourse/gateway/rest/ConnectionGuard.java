@@ -72,28 +72,36 @@ public final class ConnectionGuard {
     /** Counts a new connection, or closes it. */
     public void connected(HttpConnection connection) {
         Address address = Address.find(connection.remoteAddress().hostAddress()).orElse(Address.UNKNOWN);
-        if (!admits(address)) {
-            blocked.increment();
+        if (!open(address)) {
             connection.close();
             return;
         }
+        states.put(connection, new ConnectionState(clock.nanos()));
+        connection.closeHandler(closed -> {
+            states.remove(connection);
+            close(address);
+        });
+    }
+
+    /** Counts a new connection of any protocol. Returns false if the caller must close it. */
+    public boolean open(Address address) {
+        if (!admits(address)) {
+            blocked.increment();
+            return false;
+        }
         switch (connections.open(address)) {
-            case TOO_MANY -> {
-                tooMany.increment();
-                connection.close();
-            }
-            case TOO_MANY_OF_ADDRESS -> {
-                tooManyOfAddress.increment();
-                connection.close();
-            }
+            case TOO_MANY -> tooMany.increment();
+            case TOO_MANY_OF_ADDRESS -> tooManyOfAddress.increment();
             case OPENED -> {
-                states.put(connection, new ConnectionState(clock.nanos()));
-                connection.closeHandler(closed -> {
-                    states.remove(connection);
-                    connections.close(address);
-                });
+                return true;
             }
         }
+        return false;
+    }
+
+    /** Counts the end of a connection that {@link #open} has admitted. */
+    public void close(Address address) {
+        connections.close(address);
     }
 
     /** Called when a request has arrived with all its headers. Returns false if its connection must be closed. */

@@ -3,6 +3,7 @@ package dev.bourse.gateway.service;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.EventHistory;
 import dev.bourse.gateway.model.EventRing;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.shared.http.Reply;
@@ -16,10 +17,17 @@ import io.vertx.core.json.JsonObject;
 public final class EventCalls {
     private final ExchangeService exchange;
     private final AccountAccess accounts;
+    private final EventStreams streams;
 
     public EventCalls(ExchangeService exchange, AccountAccess accounts) {
         this.exchange = exchange;
         this.accounts = accounts;
+        streams = new EventStreams(exchange, accounts);
+    }
+
+    /** Sends the events to connections while they happen. */
+    public EventStreams streams() {
+        return streams;
     }
 
     /** Registers the handler of the call. */
@@ -36,12 +44,12 @@ public final class EventCalls {
      * Waits until the model has reached a sequence. Rejects a sequence whose next events were deleted, or that the
      * exchange has not reached yet. A client would miss events after such a sequence.
      */
-    public Future<Void> above(Account account, long after) {
+    public Future<Void> above(EventHistory history, long after) {
         return reached(after).map(reached -> {
-            if (after < account.forgotten()) {
+            if (after < history.forgotten()) {
                 throw Problem.of(
                                 ErrorCode.NO_LONGER_KEPT,
-                                "Events up to " + account.forgotten() + " are no longer stored. Continue after them")
+                                "Events up to " + history.forgotten() + " are no longer stored. Continue after them")
                         .field("after");
             }
             return null;

@@ -1,31 +1,33 @@
 package dev.bourse.gateway.socket;
 
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
-import dev.bourse.gateway.model.EventRing;
+import dev.bourse.gateway.service.CancelOnDisconnect;
 import dev.bourse.gateway.service.Documents;
+import dev.bourse.gateway.service.EventStreams.EventSink;
+import dev.bourse.gateway.service.EventStreams.EventStream;
 import dev.bourse.shared.http.limit.Address;
 import dev.bourse.shared.http.socket.WebSocketConnection;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A WebSocket client: its caller and its subscription. Events for which there is no room stay in the read model until
- * there is, so no event is skipped. A client that falls behind the events that the model stores is disconnected. Runs
- * on the gateway's context.
- */
-public final class Client {
+/** A WebSocket client: its caller and its subscription. Runs on the gateway's context. */
+public final class Client implements EventSink {
+
+    /** Close code for a client that sent nothing within its timeout. */
+    private static final short SILENT = 4009;
+
     private final WebSocketConnection connection;
     private final Address address;
+    private final CancelOnDisconnect cancelOnDisconnect;
     private final long openedMillis;
     private Principal principal = Principal.PUBLIC;
     private long expiresMillis;
-    private boolean sending;
-    private @Nullable Account account;
-    private long sent;
+    private long receivedMillis;
+    private @Nullable EventStream stream;
 
-    Client(WebSocketConnection connection, Address address, long nowMillis) {
+    Client(WebSocketConnection connection, Address address, CancelOnDisconnect cancelOnDisconnect, long nowMillis) {
+        this.cancelOnDisconnect = cancelOnDisconnect;
         this.connection = connection;
         this.address = address;
         this.openedMillis = nowMillis;
@@ -36,7 +38,8 @@ public final class Client {
         return address;
     }
 
-    Principal principal() {
+    @Override
+    public Principal principal() {
         return principal;
     }
 
@@ -58,49 +61,68 @@ public final class Client {
         return expiresMillis != 0 && now >= expiresMillis;
     }
 
-    /** Subscribes to all events after a sequence that is stored. They follow when the client has read the answer. */
-    void subscribe(Account subscribed, long after) {
-        account = subscribed;
-        sent = after;
+    CancelOnDisconnect cancelOnDisconnect() {
+        return cancelOnDisconnect;
+    }
+
+    void received(long nowMillis) {
+        receivedMillis = nowMillis;
+    }
+
+    /** Keeps the cancel timers running. A silent client counts as disconnected. */
+    void checkTimers(long nowMillis) {
+        long seconds = cancelOnDisconnect.seconds();
+        if (seconds > 0 && nowMillis - receivedMillis > seconds * 1_000) {
+            close(SILENT, "no message for " + seconds + " s, the orders are cancelled");
+        }
+        if (isClosed()) {
+            cancelOnDisconnect.disconnected();
+        } else {
+            cancelOnDisconnect.check(nowMillis);
+        }
+    }
+
+    /** Replaces the subscription. Stored events follow when the client has read the answer. */
+    void subscribe(EventStream opened) {
+        unsubscribe();
+        stream = opened;
     }
 
     void unsubscribe() {
-        account = null;
+        if (stream != null) {
+            stream.close();
+            stream = null;
+        }
     }
 
-    /** Sends the missing events, as long as there is room. */
-    void sendEvents() {
-        Account subscribed = account;
-        if (subscribed == null || connection.isClosed() || sending) {
-            return;
+    private void sendEvents() {
+        if (stream != null) {
+            stream.resume();
         }
-        if (sent < subscribed.forgotten()) {
-            endSubscription();
-            return;
-        }
-        // If a message is sent at once, this method is called again before it returns.
-        sending = true;
-        EventRing events = subscribed.events();
-        for (int position = events.firstAfter(sent); position < events.size() && connection.hasRoom(); position++) {
-            AccountEvent event = events.get(position);
-            sent = event.sequence();
-            connection.send(Documents.event(event).put("type", "event"));
-        }
-        sending = false;
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return !isClosed() && connection.hasRoom();
+    }
+
+    @Override
+    public void send(AccountEvent event) {
+        connection.send(Documents.event(event).put("type", "event"));
     }
 
     /** Sends the time and the sequence of the last event to a subscribed client. */
     void sendHeartbeat(long now) {
-        if (account != null && connection.hasRoom()) {
+        if (stream != null && connection.hasRoom()) {
             connection.send(new JsonObject()
                     .put("type", "heartbeat")
                     .put("time", now * 1_000)
-                    .put("sequence", sent));
+                    .put("sequence", stream.sequence()));
         }
     }
 
-    /** Disconnects the client, because the gateway no longer has its next events. */
-    void endSubscription() {
+    @Override
+    public void fellBehind(long sent) {
         close(WebSocketConnection.TOO_SLOW, "the gateway no longer has the next events, resume after sequence " + sent);
     }
 

@@ -4,13 +4,14 @@ import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.identity.Signatures.Signed;
 import dev.bourse.gateway.model.Account;
-import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.rest.Authentication;
 import dev.bourse.gateway.rest.RateLimiter;
 import dev.bourse.gateway.rest.RestApi;
 import dev.bourse.gateway.service.Calls;
+import dev.bourse.gateway.service.CancelOnDisconnect;
 import dev.bourse.gateway.service.EventCalls;
+import dev.bourse.gateway.service.EventStreams;
 import dev.bourse.gateway.service.ExchangeService;
 import dev.bourse.gateway.service.Request;
 import dev.bourse.shared.access.Role;
@@ -24,11 +25,7 @@ import dev.bourse.shared.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the messages of WebSocket clients: logins, calls and subscriptions. Runs on the gateway's context. */
@@ -40,8 +37,7 @@ public final class Sockets implements SocketServer.Service<Client> {
     private final RateLimiter rateLimiter;
     private final Clock clock;
     private final Duration loginTimeout;
-    private final CancelOnDisconnect cancelOnDisconnect;
-    private final Map<Integer, Set<Client>> subscribers = new HashMap<>();
+    private final EventStreams streams;
 
     /** @param loginTimeout time for a client to authenticate */
     public Sockets(
@@ -59,20 +55,17 @@ public final class Sockets implements SocketServer.Service<Client> {
         this.rateLimiter = rateLimiter;
         this.clock = clock;
         this.loginTimeout = loginTimeout;
-        cancelOnDisconnect = new CancelOnDisconnect(exchange, clock);
-        exchange.listen(this::onEvent);
-        exchange.onReplaced(() -> List.copyOf(subscribers.values())
-                .forEach(subscribed -> List.copyOf(subscribed).forEach(Client::endSubscription)));
+        streams = events.streams();
     }
 
     /** Creates the client of a new connection. */
     public Client open(WebSocketConnection connection, Address address) {
-        return new Client(connection, address, clock.millis());
+        return new Client(connection, address, new CancelOnDisconnect(exchange, clock), clock.millis());
     }
 
     @Override
     public void admit(Client client) {
-        cancelOnDisconnect.received(client);
+        client.received(clock.millis());
         rateLimiter.admit(client.address());
         rateLimiter.admit(client.principal());
     }
@@ -84,7 +77,7 @@ public final class Sockets implements SocketServer.Service<Client> {
             case "login" -> Future.succeededFuture(logIn(client, message));
             case "subscribe" -> subscribe(client, message);
             case "unsubscribe" -> {
-                unsubscribe(client);
+                client.unsubscribe();
                 yield Future.succeededFuture(Reply.ok(new JsonObject()));
             }
             case "cancel-on-disconnect" -> cancelOnDisconnect(client, message);
@@ -105,29 +98,25 @@ public final class Sockets implements SocketServer.Service<Client> {
         } else {
             client.sendHeartbeat(nowMillis);
         }
-        cancelOnDisconnect.check(client, nowMillis);
+        client.checkTimers(nowMillis);
     }
 
     /** Removes the client's subscription, and cancels its orders if it asked for that. */
     @Override
     public void disconnected(Client client) {
-        unsubscribe(client);
-        cancelOnDisconnect.disconnected(client);
+        client.unsubscribe();
+        client.cancelOnDisconnect().disconnected();
     }
 
     private Future<Reply> cancelOnDisconnect(Client client, Fields message) {
         Call.CANCEL_AFTER.check(client.principal());
         exchange.requireCurrent();
         long seconds = message.whole("seconds", 5, 300, 10);
-        return cancelOnDisconnect
-                .start(client, events.account(client.principal()).id(), seconds)
+        int account = events.account(client.principal()).id();
+        client.cancelOnDisconnect().enable(seconds);
+        return client.cancelOnDisconnect()
+                .restart(account)
                 .map(started -> Reply.ok(new JsonObject().put("seconds", seconds)));
-    }
-
-    private void unsubscribe(Client client) {
-        client.unsubscribe();
-        subscribers.values().forEach(subscribed -> subscribed.remove(client));
-        subscribers.values().removeIf(Set::isEmpty);
     }
 
     private Reply logIn(Client client, Fields message) {
@@ -166,10 +155,7 @@ public final class Sockets implements SocketServer.Service<Client> {
         long after = message.whole("after", 0, Long.MAX_VALUE, exchange.model().applied());
         return events.above(account, after).map(reached -> {
             if (!client.isClosed()) {
-                subscribers
-                        .computeIfAbsent(account.id(), added -> new LinkedHashSet<>())
-                        .add(client);
-                client.subscribe(account, after);
+                client.subscribe(streams.open(account, after, client));
             }
             return Reply.ok(new JsonObject().put("after", after));
         });
@@ -189,13 +175,6 @@ public final class Sockets implements SocketServer.Service<Client> {
                         client.address(),
                         message.fields("parameters"),
                         message.fields("body"),
-                        cancelOnDisconnect.connectionId(client)));
-    }
-
-    private void onEvent(AccountEvent event) {
-        Set<Client> subscribed = subscribers.get(event.order().account());
-        if (subscribed != null) {
-            subscribed.forEach(Client::sendEvents);
-        }
+                        client.cancelOnDisconnect()::cover));
     }
 }
