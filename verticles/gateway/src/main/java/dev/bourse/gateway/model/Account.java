@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** An account with its balances, positions, orders and events. Not thread-safe. */
-public final class Account implements EventHistory {
+public final class Account {
     private final int id;
     final TreeMap<Integer, Balance> balances = new TreeMap<>();
     final TreeMap<Integer, Position> positions = new TreeMap<>();
@@ -95,12 +95,12 @@ public final class Account implements EventHistory {
         return Optional.ofNullable(byClientOrderId.get(clientOrderId));
     }
 
-    @Override
+    /** The stored events, oldest first. */
     public EventRing events() {
         return events;
     }
 
-    @Override
+    /** The number of the newest event that was deleted, 0 if all are stored. */
     public long forgotten() {
         return forgotten;
     }

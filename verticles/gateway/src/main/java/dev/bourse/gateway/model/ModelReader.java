@@ -58,7 +58,7 @@ final class ModelReader {
         model.transfers.load(in);
         orders();
         for (int left = in.getInt("events", 0, MAX); left > 0; left--) {
-            model.events.add(event());
+            model.store(event());
         }
     }
 

@@ -53,8 +53,8 @@ final class ModelWriter {
         model.pending.forEach(account -> out.putLong(account.id()));
         model.transfers.save(out);
         orders(accounts);
-        out.putLong(model.events.all.size());
-        model.events.all.forEach(this::event);
+        out.putLong(model.events.size());
+        model.events.forEach(this::event);
     }
 
     /** Sorted by number, so that equal models have equal bytes. */
@@ -125,7 +125,7 @@ final class ModelWriter {
     /** Writes the open orders, the ended orders from the oldest on, and the orders that only events refer to. */
     private void orders(List<Account> accounts) {
         Map<Long, Order> ofEvents = new LinkedHashMap<>();
-        model.events.all.forEach(event -> {
+        model.events.forEach(event -> {
             Order order = event.order();
             if (!model.orders.containsKey(order.id())) {
                 ofEvents.putIfAbsent(order.id(), order);

@@ -44,7 +44,7 @@ public final class ReadModel implements ExchangeModel {
     final Int2ObjectHashMap<Account> accounts = new Int2ObjectHashMap<>();
     final Long2ObjectHashMap<Order> orders = new Long2ObjectHashMap<>();
     final ArrayDeque<Order> ended = new ArrayDeque<>();
-    final EventStore events;
+    final ArrayDeque<AccountEvent> events = new ArrayDeque<>();
     final LinkedHashSet<Account> pending = new LinkedHashSet<>();
     final MarketPlan plan = new MarketPlan();
     final Transfers transfers;
@@ -68,7 +68,6 @@ public final class ReadModel implements ExchangeModel {
         this.bounds = bounds;
         transfers = new Transfers(assets, bounds.orders());
         this.listener = listener;
-        events = new EventStore(accounts, bounds.events());
     }
 
     @Override
@@ -198,12 +197,7 @@ public final class ReadModel implements ExchangeModel {
 
     /** The number of stored events. */
     public int eventCount() {
-        return events.all.size();
-    }
-
-    /** The stored events of all accounts of a firm. */
-    public EventHistory eventsOfFirm(int firm) {
-        return events.ofFirm(firm);
+        return events.size();
     }
 
     void add(ListedInstrument instrument) {
@@ -270,8 +264,21 @@ public final class ReadModel implements ExchangeModel {
     }
 
     void publish(AccountEvent event) {
-        events.add(event);
+        store(event);
         listener.accept(event);
+    }
+
+    void store(AccountEvent event) {
+        Account account = accountOf(event.order().account);
+        events.add(event);
+        account.events.add(event);
+        if (events.size() > bounds.events()) {
+            // The oldest event of all accounts is also the oldest of its own account.
+            AccountEvent oldest = events.remove();
+            Account owner = accountOf(oldest.order().account);
+            owner.events.removeFirst();
+            owner.forgotten = oldest.sequence();
+        }
     }
 
     private void delete(Order order) {

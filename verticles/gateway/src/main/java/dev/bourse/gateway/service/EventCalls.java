@@ -3,7 +3,6 @@ package dev.bourse.gateway.service;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.model.Account;
-import dev.bourse.gateway.model.EventHistory;
 import dev.bourse.gateway.model.EventRing;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.shared.http.Reply;
@@ -44,12 +43,12 @@ public final class EventCalls {
      * Waits until the model has reached a sequence. Rejects a sequence whose next events were deleted, or that the
      * exchange has not reached yet. A client would miss events after such a sequence.
      */
-    public Future<Void> above(EventHistory history, long after) {
+    public Future<Void> above(Account account, long after) {
         return reached(after).map(reached -> {
-            if (after < history.forgotten()) {
+            if (after < account.forgotten()) {
                 throw Problem.of(
                                 ErrorCode.NO_LONGER_KEPT,
-                                "Events up to " + history.forgotten() + " are no longer stored. Continue after them")
+                                "Events up to " + account.forgotten() + " are no longer stored. Continue after them")
                         .field("after");
             }
             return null;

@@ -3,7 +3,6 @@ package dev.bourse.gateway.service;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
-import dev.bourse.gateway.model.EventHistory;
 import dev.bourse.gateway.model.EventRing;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,9 +15,8 @@ import java.util.concurrent.CopyOnWriteArraySet;
  */
 public final class EventStreams {
 
-    private final ExchangeService exchange;
     private final AccountAccess accounts;
-    private final Map<EventHistory, Set<EventStream>> streams = new HashMap<>();
+    private final Map<Account, Set<EventStream>> streams = new HashMap<>();
 
     /** A connection that receives events. */
     public interface EventSink {
@@ -37,7 +35,7 @@ public final class EventStreams {
     }
 
     public EventStreams(ExchangeService exchange, AccountAccess accounts) {
-        this.exchange = exchange;
+
         this.accounts = accounts;
         exchange.listen(this::onEvent);
         exchange.onReplaced(() -> streams.values().stream()
@@ -47,10 +45,10 @@ public final class EventStreams {
     }
 
     /** Opens the stream of the events after a sequence. Stored events follow with {@link EventStream#resume}. */
-    public EventStream open(EventHistory history, long after, EventSink sink) {
-        EventStream stream = new EventStream(history, after, sink);
+    public EventStream open(Account account, long after, EventSink sink) {
+        EventStream stream = new EventStream(account, after, sink);
         // A connection can end while the streams are iterated.
-        streams.computeIfAbsent(history, added -> new CopyOnWriteArraySet<>()).add(stream);
+        streams.computeIfAbsent(account, added -> new CopyOnWriteArraySet<>()).add(stream);
         return stream;
     }
 
@@ -61,24 +59,24 @@ public final class EventStreams {
         Account account = accounts.account(event.order().account());
         resumeAll(account);
         if (account.firm() != 0) {
-            resumeAll(exchange.model().eventsOfFirm(account.firm()));
+            resumeAll(accounts.account(account.firm()));
         }
     }
 
-    private void resumeAll(EventHistory history) {
-        streams.getOrDefault(history, Set.of()).forEach(EventStream::resume);
+    private void resumeAll(Account account) {
+        streams.getOrDefault(account, Set.of()).forEach(EventStream::resume);
     }
 
     /** The position of a connection in the events. */
     public final class EventStream {
 
-        private final EventHistory history;
+        private final Account account;
         private final EventSink sink;
         private long sequence;
         private boolean sending;
 
-        private EventStream(EventHistory history, long after, EventSink sink) {
-            this.history = history;
+        private EventStream(Account account, long after, EventSink sink) {
+            this.account = account;
             this.sink = sink;
             sequence = after;
         }
@@ -94,12 +92,12 @@ public final class EventStreams {
             if (sending) {
                 return;
             }
-            if (sequence < history.forgotten()) {
+            if (sequence < account.forgotten()) {
                 sink.fellBehind(sequence);
                 return;
             }
             sending = true;
-            EventRing events = history.events();
+            EventRing events = account.events();
             for (int position = events.firstAfter(sequence); position < events.size() && sink.hasRoom(); position++) {
                 AccountEvent event = events.get(position);
                 sequence = event.sequence();
@@ -112,9 +110,9 @@ public final class EventStreams {
 
         /** Ends the stream. */
         public void close() {
-            Set<EventStream> others = streams.get(history);
+            Set<EventStream> others = streams.get(account);
             if (others != null && others.remove(this) && others.isEmpty()) {
-                streams.remove(history);
+                streams.remove(account);
             }
         }
     }

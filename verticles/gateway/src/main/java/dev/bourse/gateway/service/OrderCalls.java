@@ -62,7 +62,7 @@ public final class OrderCalls {
 
     private Future<Reply> preview(Request request) {
         int account = accounts.own(request.principal());
-        NewOrder order = NewOrder.of(request.body(), exchange.model(), request.connectionId(account));
+        NewOrder order = NewOrder.of(request.body(), exchange.model(), request.connectionId());
         return exchange.submit(exchange.commands().preview(account, order))
                 .map(answer -> Reply.ok(OptionDocuments.preview(order, answer)));
     }
@@ -84,7 +84,7 @@ public final class OrderCalls {
 
     Prepared place(Request request, Fields body) {
         int account = accounts.own(request.principal());
-        NewOrder order = NewOrder.of(body, exchange.model(), request.connectionId(account));
+        NewOrder order = NewOrder.of(body, exchange.model(), request.connectionId());
         return new Prepared(exchange.commands().place(account, order), answer -> {
             boolean duplicate = CommandOutcome.of(answer, 0)
                     .rejection()

@@ -3,7 +3,6 @@ package dev.bourse.gateway.service;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.shared.http.limit.Address;
-import java.util.function.IntToLongFunction;
 
 /**
  * A call and its caller.
@@ -12,17 +11,11 @@ import java.util.function.IntToLongFunction;
  * @param address the client's address
  * @param parameters of path and query, all as text
  * @param body the fields of the body
- * @param connection for an account, the id of the connection whose end cancels a new order, or 0
+ * @param connectionId the WebSocket connection if it cancels its orders on disconnect, otherwise 0
  */
-public record Request(
-        Principal principal, Address address, Fields parameters, Fields body, IntToLongFunction connection) {
+public record Request(Principal principal, Address address, Fields parameters, Fields body, long connectionId) {
     /** A call whose orders do not depend on a connection. */
     public Request(Principal principal, Address address, Fields parameters, Fields body) {
-        this(principal, address, parameters, body, account -> 0);
-    }
-
-    /** The id of the connection whose end cancels a new order of the account, or 0. */
-    long connectionId(int account) {
-        return connection.applyAsLong(account);
+        this(principal, address, parameters, body, 0);
     }
 }

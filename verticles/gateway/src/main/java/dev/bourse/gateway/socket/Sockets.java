@@ -112,10 +112,8 @@ public final class Sockets implements SocketServer.Service<Client> {
         Call.CANCEL_AFTER.check(client.principal());
         exchange.requireCurrent();
         long seconds = message.whole("seconds", 5, 300, 10);
-        int account = events.account(client.principal()).id();
-        client.cancelOnDisconnect().enable(seconds);
         return client.cancelOnDisconnect()
-                .restart(account)
+                .start(events.account(client.principal()).id(), seconds)
                 .map(started -> Reply.ok(new JsonObject().put("seconds", seconds)));
     }
 
@@ -175,6 +173,6 @@ public final class Sockets implements SocketServer.Service<Client> {
                         client.address(),
                         message.fields("parameters"),
                         message.fields("body"),
-                        client.cancelOnDisconnect()::cover));
+                        client.cancelOnDisconnect().connectionId()));
     }
 }
