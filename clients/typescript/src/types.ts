@@ -17,6 +17,7 @@ export interface Instrument {
   readonly lotSize: string;
   readonly makerFeeBps?: number;
   readonly takerFeeBps?: number;
+  readonly matchingPolicy?: 'price-time' | 'pro-rata' | 'price-size-time';
 }
 
 /** An instrument with the statistics of the day. Prices are absent before the first trade. */

@@ -11,9 +11,12 @@ describe('an operator', () => {
     const row = panel.getByRole('row', { name: symbol });
 
     await act(panel, 'Add asset', { symbol });
-    await act(panel, 'List instrument', { symbol, referencePrice: '10.00' });
+    await act(panel, 'List instrument', { symbol, referencePrice: '10.00', matchingPolicy: 'pro-rata' });
     await panel.getByRole('searchbox').fill(symbol);
     await row.press('Enter');
+    await expect(part(panel, 'Details')).toContainText('pro-rata');
+    await act(panel, 'Change matching', { matchingPolicy: 'price-size-time' });
+    await expect(part(panel, 'Details')).toContainText('price-size-time');
     await act(panel, 'Change phase', { phase: 'continuous' });
     await act(part(panel, 'Risk limits'), 'Edit', { maxOrderQuantity: '5' });
     await trader.api.buy(symbol, 5, { price: '10.00' });

@@ -23,6 +23,7 @@ interface Listing {
   readonly phase: string;
   readonly makerFeeBps: number;
   readonly takerFeeBps: number;
+  readonly matchingPolicy: string;
   readonly delisted?: boolean;
 }
 
@@ -35,6 +36,14 @@ const PHASES = [
   'closing-auction',
   'closed',
 ];
+
+const MATCHING_POLICY = {
+  name: 'matchingPolicy',
+  label: 'Matching policy',
+  options: ['price-time', 'pro-rata', 'price-size-time'],
+  value: 'price-time',
+  hint: 'At one price: the oldest order first, all in proportion, or the largest first.',
+};
 
 /** The rules by their names in the API. */
 const RULES = {
@@ -80,6 +89,7 @@ const NEW_INSTRUMENT: Form = {
     { name: 'quote', label: 'Currency', value: 'USD' },
     { name: 'tickSize', label: 'Tick', value: '0.01' },
     { name: 'lotSize', label: 'Lot', value: '1' },
+    MATCHING_POLICY,
     {
       name: 'referencePrice',
       label: 'Reference price',
@@ -134,7 +144,7 @@ async function details(selected: Listing): Promise<unknown> {
   return [
     section(
       'Trading',
-      facts({ Phase: badge(phase), Assets: `${base} for ${quote}` }),
+      facts({ Phase: badge(phase), Assets: `${base} for ${quote}`, Matching: listing.matchingPolicy }),
       ...tradingForms(listing, path).map((form) => formButton(form)),
     ),
     Object.entries(RULES).map(([name, rule]) =>
@@ -143,7 +153,7 @@ async function details(selected: Listing): Promise<unknown> {
   ];
 }
 
-function tradingForms({ symbol, phase }: Listing, path: string): readonly Form[] {
+function tradingForms({ symbol, phase, matchingPolicy }: Listing, path: string): readonly Form[] {
   return [
     {
       title: `Phase of ${symbol}`,
@@ -151,6 +161,13 @@ function tradingForms({ symbol, phase }: Listing, path: string): readonly Form[]
       inputs: [{ name: 'phase', label: 'Phase', options: PHASES, value: phase }],
       action: 'Change phase',
       submit: (values) => change('PUT', `${path}/phase`, values),
+    },
+    {
+      title: `Matching policy of ${symbol}`,
+      text: 'The policy applies to all further trades, also to those of open orders.',
+      inputs: [{ ...MATCHING_POLICY, value: matchingPolicy }],
+      action: 'Change matching',
+      submit: (values) => change('PUT', `${path}/matchingPolicy`, values),
     },
     {
       title: `Cancel all orders in ${symbol}`,

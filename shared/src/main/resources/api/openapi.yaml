@@ -1509,6 +1509,26 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/FeesChanged'}
         default: {$ref: '#/components/responses/Refused'}
+  /v1/instruments/{symbol}/matchingPolicy:
+    put:
+      operationId: setMatchingPolicy
+      summary: Set the matching policy of an instrument
+      description: 'Roles: operator. The policy applies to all further trades, also to those of open orders.'
+      x-roles: [operator]
+      parameters:
+        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/MatchingPolicySet'}
+      responses:
+        '200':
+          description: The matching policy before and after the change
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MatchingPolicyChanged'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/instruments/{symbol}/priceBand:
     put:
       operationId: setPriceBand
@@ -3411,6 +3431,7 @@ components:
         makerFeeBps: {$ref: '#/components/schemas/Whole', description: 'a whole number from 0 to 10000: basis points of the value. Default: 0'}
         takerFeeBps: {$ref: '#/components/schemas/Whole', description: 'a whole number from 0 to 10000: basis points of the value. Default: 0'}
         referencePrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: first centre of the price band'}
+        matchingPolicy: {$ref: '#/components/schemas/MatchingPolicy'}
     Instruments:
       type: object
       additionalProperties: false
@@ -3910,6 +3931,25 @@ components:
         before: {$ref: '#/components/schemas/FeesSet'}
         after: {$ref: '#/components/schemas/FeesSet'}
         sequence: {type: integer, description: Sequence of the last change that the call has caused}
+    MatchingPolicy:
+      description: Decides which of the orders at one price trade. The default is price-time
+      type: string
+      enum: [price-time, pro-rata, price-size-time]
+    MatchingPolicySet:
+      type: object
+      additionalProperties: false
+      required: [matchingPolicy]
+      properties:
+        matchingPolicy: {$ref: '#/components/schemas/MatchingPolicy'}
+    MatchingPolicyChanged:
+      type: object
+      additionalProperties: false
+      required: [symbol, before, after, sequence]
+      properties:
+        symbol: {type: string}
+        before: {$ref: '#/components/schemas/MatchingPolicySet'}
+        after: {$ref: '#/components/schemas/MatchingPolicySet'}
+        sequence: {type: integer, description: Sequence of the last change that the call has caused}
     PriceBand:
       type: object
       additionalProperties: false
@@ -4029,7 +4069,7 @@ components:
         field: {type: string, description: 'Field, parameter or header with the error'}
         allowed: {type: string, description: Allowed values}
     Instrument:
-      description: Market data has the statistics of the day, but no fees. The analysis has only symbol, tickSize and lotSize
+      description: Market data has the statistics of the day, but no fees and no matching policy. The analysis has only symbol, tickSize and lotSize
       type: object
       additionalProperties: false
       required: [symbol, lotSize]
@@ -4042,6 +4082,7 @@ components:
         phase: {$ref: '#/components/schemas/Phase'}
         makerFeeBps: {type: integer, description: 'Fee in basis points of the value, for orders that were in the book before'}
         takerFeeBps: {type: integer, description: 'Fee in basis points of the value, for orders that trade on arrival'}
+        matchingPolicy: {$ref: '#/components/schemas/MatchingPolicy'}
         delisted: {type: boolean, description: Whether the instrument is delisted permanently}
         day: {$ref: '#/components/schemas/DayStatistics'}
     DayStatistics:

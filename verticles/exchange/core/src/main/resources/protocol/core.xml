@@ -39,6 +39,11 @@
             <validValue name="FOK" description="Trades completely and at once, or is rejected">4</validValue>
             <validValue name="FOK_BUDGET" description="Trades completely and at once, or is rejected. The limit is a budget: a buy costs at most its funds, and a sell yields at least its funds">5</validValue>
         </enum>
+        <enum name="MatchingPolicy" encodingType="uint8">
+            <validValue name="PRICE_TIME">0</validValue>
+            <validValue name="PRO_RATA">1</validValue>
+            <validValue name="PRICE_SIZE_TIME">2</validValue>
+        </enum>
         <enum name="SelfTradePrevention" encodingType="uint8">
             <validValue name="NONE">0</validValue>
             <validValue name="CANCEL_RESTING">1</validValue>
@@ -255,6 +260,11 @@
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
         <field name="makerFeeBps" id="3" type="OptionalInt" description="Maker fee in basis points, 0 to 10,000. No value keeps it"/>
         <field name="takerFeeBps" id="4" type="OptionalInt" description="Taker fee in basis points, 0 to 10,000. No value keeps it"/>
+    </sbe:message>
+    <sbe:message name="SetMatchingPolicy" id="28" description="Sets the matching policy of an instrument for all further trades. A new instrument has PRICE_TIME">
+        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="instrumentId" id="2" type="int32" description="The instrument"/>
+        <field name="policy" id="3" type="MatchingPolicy" description="Decides which of the orders at one price trade"/>
     </sbe:message>
     <sbe:message name="SetPriceBands" id="11" description="Sets the price limits of an instrument. The collar limits the prices of single orders, and a trade outside the band starts an auction">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
@@ -562,6 +572,15 @@
         <field name="takerFeeBps" id="7" type="int32" description="Taker fee in basis points"/>
         <field name="oldMakerFeeBps" id="8" type="int32" description="Value before the command"/>
         <field name="oldTakerFeeBps" id="9" type="int32" description="Value before the command"/>
+    </sbe:message>
+    <sbe:message name="MatchingPolicySet" id="129" description="The matching policy of an instrument was set">
+        <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
+        <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
+        <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="instrumentId" id="5" type="int32" description="The instrument"/>
+        <field name="policy" id="6" type="MatchingPolicy" description="Decides which of the orders at one price trade"/>
+        <field name="oldPolicy" id="7" type="MatchingPolicy" description="Value before the command"/>
     </sbe:message>
     <sbe:message name="PriceBandsSet" id="111" description="The collar, price band or reference price of an instrument changed. The cause is a command, the first trade, an auction or a new day">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>

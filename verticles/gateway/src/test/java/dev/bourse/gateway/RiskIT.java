@@ -125,11 +125,31 @@ class RiskIT {
     void anInstrumentCanStartWithAReferencePrice() {
         JsonObject other = new JsonObject("{\"symbol\":\"OTHER\",\"base\":\"ACME\",\"quote\":\"USD\","
                 + "\"tickSize\":\"0.05\",\"lotSize\":\"0.1\",\"referencePrice\":\"50.00\"}");
-        expect(201, gateway.call("POST", "/v1/instruments", operator, other));
+        Answer added =
+                gateway.call("POST", "/v1/instruments", operator, other.put("matchingPolicy", "price-size-time"));
+        assertThat(expect(201, added).json().getString("matchingPolicy")).isEqualTo("price-size-time");
         JsonObject continuous = new JsonObject("{\"phase\":\"continuous\"}");
         expect(200, gateway.call("PUT", "/v1/instruments/OTHER/phase", operator, continuous));
         Answer refused = place(ann, order("buy", "55.05", "1").put("symbol", "OTHER"));
         assertThat(refused.json().getString("detail")).endsWith("allowed is at most 55.00");
+    }
+
+    @Test
+    void aNewMatchingPolicyAppliesToOpenOrders() {
+        expect(201, place(bob, order("sell", "10.00", "10")));
+        expect(201, place(bob, order("sell", "10.00", "30")));
+
+        JsonObject changed = set(MARKET + "/matchingPolicy", "{\"matchingPolicy\":\"pro-rata\"}");
+        expect(201, place(ann, order("buy", "10.00", "8")));
+
+        assertThat(changed.getJsonObject("before")).isEqualTo(JsonObject.of("matchingPolicy", "price-time"));
+        assertThat(changed.getJsonObject("after")).isEqualTo(JsonObject.of("matchingPolicy", "pro-rata"));
+        assertThat(gateway.call("GET", "/v1/execution", bob, null).json().getJsonArray("executions"))
+                .map(execution -> Double.valueOf(((JsonObject) execution).getString("quantity")))
+                .containsExactlyInAnyOrder(2.0, 6.0);
+        Answer unknown =
+                gateway.call("PUT", MARKET + "/matchingPolicy", operator, JsonObject.of("matchingPolicy", "fifo"));
+        assertThat(unknown.json().getString("detail")).contains("fifo", "price-size-time");
     }
 
     @Test

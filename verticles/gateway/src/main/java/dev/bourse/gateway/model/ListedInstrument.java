@@ -1,5 +1,6 @@
 package dev.bourse.gateway.model;
 
+import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -22,6 +23,7 @@ public final class ListedInstrument {
     final MarkPrices prices = new MarkPrices();
     int makerFeeBps;
     int takerFeeBps;
+    MatchingPolicy matchingPolicy = MatchingPolicy.PRICE_TIME;
     Phase phase = Phase.CLOSED;
     Rules rules = Rules.NONE;
     boolean delisted;
@@ -59,6 +61,10 @@ public final class ListedInstrument {
 
     public int takerFeeBps() {
         return takerFeeBps;
+    }
+
+    public MatchingPolicy matchingPolicy() {
+        return matchingPolicy;
     }
 
     public Phase phase() {

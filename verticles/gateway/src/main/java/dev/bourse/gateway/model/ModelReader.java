@@ -4,6 +4,7 @@ import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.Liquidity;
+import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
@@ -72,6 +73,7 @@ final class ModelReader {
                 in.getLong());
         instrument.makerFeeBps = in.getInt("maker fee", 0, MAX);
         instrument.takerFeeBps = in.getInt("taker fee", 0, MAX);
+        instrument.matchingPolicy = MatchingPolicy.get(code("matching policy"));
         instrument.phase = Phase.get(code("phase"));
         instrument.delisted = in.getFlag("delisted");
         instrument.rules = new Rules(

@@ -98,6 +98,7 @@ final class ModelSeed implements ExchangeStateVisitor {
                 state.tickQuoteUnits());
         added.makerFeeBps = state.makerFeeBps();
         added.takerFeeBps = state.takerFeeBps();
+        added.matchingPolicy = state.matchingPolicy();
         added.phase = state.phase();
         added.traded(state.lastPrice());
         model.add(added);

@@ -74,6 +74,7 @@ final class ModelWriter {
         out.putLong(instrument.value(1, 1));
         out.putLong(instrument.makerFeeBps);
         out.putLong(instrument.takerFeeBps);
+        out.putLong(instrument.matchingPolicy.value());
         out.putLong(instrument.phase.value());
         out.putFlag(instrument.delisted);
         Rules rules = instrument.rules;

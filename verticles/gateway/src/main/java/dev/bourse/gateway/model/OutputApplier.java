@@ -18,6 +18,7 @@ import dev.bourse.exchange.protocol.KillSwitchSetDecoder;
 import dev.bourse.exchange.protocol.KycChangedDecoder;
 import dev.bourse.exchange.protocol.MarketHaltSetDecoder;
 import dev.bourse.exchange.protocol.MarketTransitionDecoder;
+import dev.bourse.exchange.protocol.MatchingPolicySetDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
 import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
@@ -154,6 +155,11 @@ final class OutputApplier implements OutputListener {
         ListedInstrument changed = instrument(event.instrumentId());
         changed.rules = changed.rules.withLimits(
                 event.maxOrderQuantity(), event.maxOrderValue(), event.maxPosition(), event.maxDayVolume());
+    }
+
+    @Override
+    public void onMatchingPolicySet(MatchingPolicySetDecoder event) {
+        instrument(event.instrumentId()).matchingPolicy = event.policy();
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.DayOverride;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.PlaceOrderEncoder;
 import dev.bourse.exchange.protocol.TransferState;
@@ -137,6 +138,11 @@ public final class Commands {
                         terms.lotBaseUnits(),
                         terms.tickQuoteUnits(),
                         terms.symbol()));
+    }
+
+    /** Sets the matching policy of an instrument. */
+    public byte[] setMatchingPolicy(int instrument, MatchingPolicy policy) {
+        return copy(writer.market().setMatchingPolicy(++correlationId, instrument, policy));
     }
 
     /** Moves an instrument to a phase. */

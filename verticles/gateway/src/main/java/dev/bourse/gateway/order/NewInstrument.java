@@ -1,11 +1,13 @@
 package dev.bourse.gateway.order;
 
+import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Step;
 import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
 import java.math.BigDecimal;
+import java.util.List;
 
 /**
  * An instrument to add.
@@ -23,6 +25,8 @@ public record NewInstrument(
         long lotBaseUnits,
         long tickQuoteUnits,
         long referenceTicks) {
+    private static final List<MatchingPolicy> POLICIES =
+            List.of(MatchingPolicy.PRICE_TIME, MatchingPolicy.PRO_RATA, MatchingPolicy.PRICE_SIZE_TIME);
 
     /** Reads an instrument. The request has tick and lot as decimal numbers. */
     public static NewInstrument of(Fields fields, ReadModel model) {
@@ -52,6 +56,11 @@ public record NewInstrument(
                 lot,
                 tick[0].longValueExact(),
                 fields.steps("referencePrice", new Step(fields.decimal("tickSize"))));
+    }
+
+    /** Reads a matching policy. The default is price-time. */
+    public static MatchingPolicy matchingPolicy(Fields fields) {
+        return fields.choice("matchingPolicy", POLICIES, MatchingPolicy.PRICE_TIME);
     }
 
     /** Reads a symbol: 1 to 16 printable ASCII characters without spaces. */

@@ -191,6 +191,7 @@ public final class Documents {
                 .put("lotSize", instrument.lot().toString())
                 .put("makerFeeBps", instrument.makerFeeBps())
                 .put("takerFeeBps", instrument.takerFeeBps())
+                .put("matchingPolicy", Fields.word(instrument.matchingPolicy()))
                 .put("phase", Fields.word(instrument.phase()))
                 .put("delisted", instrument.isDelisted());
         return instrument.hasDecimalPrices()

@@ -2,6 +2,7 @@ package dev.bourse.gateway.service;
 
 import static dev.bourse.exchange.message.MarketCommandWriter.KEEP_INT;
 
+import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.model.ListedInstrument;
@@ -13,6 +14,7 @@ import dev.bourse.shared.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.function.Function;
 
 /** Adds assets and instruments, and changes trading phases, for operators. */
 public final class MarketCalls {
@@ -53,16 +55,21 @@ public final class MarketCalls {
 
     private Future<Reply> addInstrument(Request request) {
         NewInstrument terms = NewInstrument.of(request.body(), exchange.model());
+        MatchingPolicy policy = NewInstrument.matchingPolicy(request.body());
         int id = exchange.model().nextInstrument();
-        Future<Reply> added = exchange.reply(
-                exchange.commands().addInstrument(id, terms),
+        Function<byte[], Future<Reply>> send = command -> exchange.reply(
+                command,
                 answer -> Reply.created(Documents.instrument(exchange.model().listed(terms.symbol()))));
-        return terms.referenceTicks() == 0
-                ? added
-                : added.compose(reply -> exchange.reply(
-                        // The instrument is still closed, so no order trades before the price is set.
-                        exchange.commands().setPriceBand(id, KEEP_INT, KEEP_INT, terms.referenceTicks()),
-                        set -> reply));
+        Future<Reply> added = send.apply(exchange.commands().addInstrument(id, terms));
+        // The instrument is still closed, so no order trades before the policy and the price are set.
+        if (policy != MatchingPolicy.PRICE_TIME) {
+            added = added.compose(reply -> send.apply(exchange.commands().setMatchingPolicy(id, policy)));
+        }
+        if (terms.referenceTicks() != 0) {
+            added = added.compose(reply ->
+                    send.apply(exchange.commands().setPriceBand(id, KEEP_INT, KEEP_INT, terms.referenceTicks())));
+        }
+        return added;
     }
 
     private Future<Reply> changePhase(Request request) {

@@ -1,5 +1,6 @@
 package dev.bourse.gateway.service;
 
+import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Rules;
 import dev.bourse.shared.redis.RedisLink;
@@ -29,14 +30,21 @@ public final class MarketCopy {
     private boolean writing;
 
     /** What can change of an instrument. */
-    private record Copied(Object phase, boolean delisted, Rules rules, int makerFeeBps, int takerFeeBps) {
+    private record Copied(
+            Object phase,
+            boolean delisted,
+            Rules rules,
+            int makerFeeBps,
+            int takerFeeBps,
+            MatchingPolicy matchingPolicy) {
         static Copied of(ListedInstrument instrument) {
             return new Copied(
                     instrument.phase(),
                     instrument.isDelisted(),
                     instrument.rules(),
                     instrument.makerFeeBps(),
-                    instrument.takerFeeBps());
+                    instrument.takerFeeBps(),
+                    instrument.matchingPolicy());
         }
     }
 

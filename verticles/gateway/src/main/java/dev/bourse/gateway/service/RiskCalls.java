@@ -8,6 +8,7 @@ import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.gateway.order.PartialUpdate;
 import dev.bourse.shared.http.Reply;
 import dev.bourse.shared.http.problem.ErrorCode;
@@ -42,6 +43,7 @@ public final class RiskCalls {
                 .put(Call.RULES, request -> exchange.caughtUp().map(caughtUp -> rules(request)))
                 .put(Call.SET_LIMITS, this::setLimits)
                 .put(Call.SET_FEES, this::setFees)
+                .put(Call.SET_MATCHING_POLICY, this::setMatchingPolicy)
                 .put(Call.SET_PRICE_BAND, this::setPriceBand)
                 .put(Call.CANCEL_INSTRUMENT, this::cancelInstrument)
                 .put(Call.DELIST, this::delist);
@@ -137,6 +139,13 @@ public final class RiskCalls {
                         PartialUpdate.bps(body, "makerFeeBps", FULL_BPS),
                         PartialUpdate.bps(body, "takerFeeBps", FULL_BPS));
         return changed(command, answer -> RuleDocuments.fees(answer, instrument));
+    }
+
+    private Future<Reply> setMatchingPolicy(Request request) {
+        ListedInstrument instrument = instrument(request);
+        byte[] command = exchange.commands()
+                .setMatchingPolicy(instrument.id(), NewInstrument.matchingPolicy(notEmpty(request.body())));
+        return changed(command, answer -> RuleDocuments.matchingPolicy(answer, instrument));
     }
 
     private Future<Reply> setPriceBand(Request request) {

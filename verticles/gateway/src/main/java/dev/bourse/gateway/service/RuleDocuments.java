@@ -8,6 +8,7 @@ import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
 import dev.bourse.exchange.protocol.InstrumentLimitsSetDecoder;
 import dev.bourse.exchange.protocol.MarketHaltSetDecoder;
+import dev.bourse.exchange.protocol.MatchingPolicySetDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
 import dev.bourse.gateway.model.Asset;
@@ -15,6 +16,7 @@ import dev.bourse.gateway.model.Limits;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Rules;
 import dev.bourse.gateway.order.CommittedAnswer;
+import dev.bourse.gateway.order.Fields;
 import io.vertx.core.json.JsonObject;
 import java.util.function.LongFunction;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -111,6 +113,16 @@ final class RuleDocuments {
                 .put("symbol", instrument.symbol())
                 .put("before", fees(set.oldMakerFeeBps(), set.oldTakerFeeBps()))
                 .put("after", fees(set.makerFeeBps(), set.takerFeeBps()));
+    }
+
+    static JsonObject matchingPolicy(CommittedAnswer answer, ListedInstrument instrument) {
+        MatchingPolicySetDecoder set = new MatchingPolicySetDecoder();
+        set.wrapAndApplyHeader(
+                buffer(answer), answer.lastOf(MatchingPolicySetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        return new JsonObject()
+                .put("symbol", instrument.symbol())
+                .put("before", JsonObject.of("matchingPolicy", Fields.word(set.oldPolicy())))
+                .put("after", JsonObject.of("matchingPolicy", Fields.word(set.policy())));
     }
 
     static JsonObject approvalLimit(CommittedAnswer answer, Asset asset) {

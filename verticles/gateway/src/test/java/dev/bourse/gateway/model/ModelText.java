@@ -43,7 +43,7 @@ final class ModelText {
         model.instruments()
                 .forEach(each -> lines.add(each.id() + " " + each.symbol() + " " + each.base() + "/" + each.quote()
                         + " " + each.lot() + " " + each.tick() + " " + each.phase() + " " + each.makerFeeBps() + " "
-                        + each.takerFeeBps()));
+                        + each.takerFeeBps() + " " + each.matchingPolicy()));
         model.assets().forEach(asset -> lines.add("limit " + model.transfers().approvalLimit(asset)));
         model.transfers()
                 .before(Long.MAX_VALUE)

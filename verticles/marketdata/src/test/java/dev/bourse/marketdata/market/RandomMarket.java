@@ -5,6 +5,7 @@ import dev.bourse.exchange.core.OutputConsumer;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.PlaceOrderEncoder;
@@ -17,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A core with few accounts, instruments and prices, so that orders often match. Random commands cover icebergs, stops,
- * replaces, auctions, halts, expiries and mass cancels. The same seed gives the same commands.
+ * replaces, auctions, halts, matching policies, expiries and mass cancels. The same seed gives the same commands.
  */
 public final class RandomMarket {
     public static final int INSTRUMENTS = 3;
@@ -115,6 +116,9 @@ public final class RandomMarket {
             case 10 ->
                 writer.market()
                         .setPriceBands(correlationId, instrument, random.nextInt(2) * 500, 0, 95 + random.nextInt(10));
+            case 11 ->
+                writer.market()
+                        .setMatchingPolicy(correlationId, instrument, MatchingPolicy.get((short) random.nextInt(3)));
             default -> writer.market().tick(correlationId);
         };
     }

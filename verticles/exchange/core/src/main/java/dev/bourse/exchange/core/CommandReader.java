@@ -33,6 +33,7 @@ import dev.bourse.exchange.protocol.SetFeesDecoder;
 import dev.bourse.exchange.protocol.SetInstrumentLimitsDecoder;
 import dev.bourse.exchange.protocol.SetKillSwitchDecoder;
 import dev.bourse.exchange.protocol.SetMarketHaltDecoder;
+import dev.bourse.exchange.protocol.SetMatchingPolicyDecoder;
 import dev.bourse.exchange.protocol.SetPriceBandsDecoder;
 import dev.bourse.exchange.protocol.TickDecoder;
 import dev.bourse.exchange.protocol.WithdrawDecoder;
@@ -71,6 +72,7 @@ final class CommandReader {
     private final SetAccountLimitsDecoder setAccountLimits = new SetAccountLimitsDecoder();
     private final SetCapacitiesDecoder setCapacities = new SetCapacitiesDecoder();
     private final SetFeesDecoder setFees = new SetFeesDecoder();
+    private final SetMatchingPolicyDecoder setMatchingPolicy = new SetMatchingPolicyDecoder();
     private final SetPriceBandsDecoder setPriceBands = new SetPriceBandsDecoder();
     private final ChangePhaseDecoder changePhase = new ChangePhaseDecoder();
     private final SetMarketHaltDecoder setMarketHalt = new SetMarketHaltDecoder();
@@ -170,6 +172,8 @@ final class CommandReader {
             case SetCapacitiesDecoder.TEMPLATE_ID ->
                 market.setCapacities(setCapacities.wrap(buffer, at, blockLength, version), subject);
             case SetFeesDecoder.TEMPLATE_ID -> market.setFees(setFees.wrap(buffer, at, blockLength, version), subject);
+            case SetMatchingPolicyDecoder.TEMPLATE_ID ->
+                market.setMatchingPolicy(setMatchingPolicy.wrap(buffer, at, blockLength, version), subject);
             case SetPriceBandsDecoder.TEMPLATE_ID ->
                 market.setPriceBands(setPriceBands.wrap(buffer, at, blockLength, version), subject);
             case ChangePhaseDecoder.TEMPLATE_ID ->
@@ -259,6 +263,7 @@ final class CommandReader {
             case SetAccountLimitsDecoder.TEMPLATE_ID -> SetAccountLimitsDecoder.BLOCK_LENGTH;
             case SetCapacitiesDecoder.TEMPLATE_ID -> SetCapacitiesDecoder.BLOCK_LENGTH;
             case SetFeesDecoder.TEMPLATE_ID -> SetFeesDecoder.BLOCK_LENGTH;
+            case SetMatchingPolicyDecoder.TEMPLATE_ID -> SetMatchingPolicyDecoder.BLOCK_LENGTH;
             case SetPriceBandsDecoder.TEMPLATE_ID -> SetPriceBandsDecoder.BLOCK_LENGTH;
             case ChangePhaseDecoder.TEMPLATE_ID -> ChangePhaseDecoder.BLOCK_LENGTH;
             case SetMarketHaltDecoder.TEMPLATE_ID -> SetMarketHaltDecoder.BLOCK_LENGTH;

@@ -92,32 +92,35 @@ final class CoreExchangeState implements ExchangeState {
     private ExchangeInstrument instrument(Instrument of) {
         long last = of.book.lastPrice();
         long market = of.book.guard().market();
-        return new ExchangeInstrument(
-                of.id,
-                view.instrumentSymbol(of.id),
-                of.baseAssetId,
-                of.quoteAssetId,
-                of.lotBaseUnits,
-                of.tickQuoteUnits,
-                of.makerFeeBps,
-                of.takerFeeBps,
-                phase(of.book.phase()),
-                market == OrderBook.NO_PRICE ? 0 : market,
-                last == OrderBook.NO_PRICE ? 0 : last);
+        ExchangeInstrument.Builder instrument = new ExchangeInstrument.Builder();
+        instrument.id = of.id;
+        instrument.symbol = view.instrumentSymbol(of.id);
+        instrument.base = of.baseAssetId;
+        instrument.quote = of.quoteAssetId;
+        instrument.lotBaseUnits = of.lotBaseUnits;
+        instrument.tickQuoteUnits = of.tickQuoteUnits;
+        instrument.makerFeeBps = of.makerFeeBps;
+        instrument.takerFeeBps = of.takerFeeBps;
+        instrument.matchingPolicy = of.matchingPolicy();
+        instrument.phase = phase(of.book.phase());
+        instrument.marketPrice = market == OrderBook.NO_PRICE ? 0 : market;
+        instrument.lastPrice = last == OrderBook.NO_PRICE ? 0 : last;
+        return instrument.build();
     }
 
     private InstrumentRules rules(Instrument of) {
         long reference = of.book.guard().reference();
-        return new InstrumentRules(
-                of.id,
-                of.book.guard().band(),
-                of.book.guard().collar(),
-                reference == OrderBook.NO_PRICE ? 0 : reference,
-                of.limits.maxOrderQuantity(),
-                of.limits.maxOrderValue(),
-                of.limits.maxPosition(),
-                of.limits.maxDayVolume(),
-                of.delisted);
+        InstrumentRules.Builder rules = new InstrumentRules.Builder();
+        rules.instrument = of.id;
+        rules.bandBps = of.book.guard().band();
+        rules.collarBps = of.book.guard().collar();
+        rules.referencePrice = reference == OrderBook.NO_PRICE ? 0 : reference;
+        rules.maxOrderQuantity = of.limits.maxOrderQuantity();
+        rules.maxOrderValue = of.limits.maxOrderValue();
+        rules.maxPosition = of.limits.maxPosition();
+        rules.maxDayVolume = of.limits.maxDayVolume();
+        rules.delisted = of.delisted;
+        return rules.build();
     }
 
     private AccountRiskLimits limits(int id, int account) {
@@ -146,23 +149,26 @@ final class CoreExchangeState implements ExchangeState {
         int number = image.user;
         OrderRecords orders = state.orders;
         int id = orders.clientOrderId(number);
-        return new ExchangeOrder(
-                orders.orderId(number),
-                id == ClientIds.NONE ? "" : state.clientOrderIds.text(id),
-                orders.accountId(number),
-                orders.instrumentId(number),
-                orders.isBuy(number) ? dev.bourse.exchange.protocol.Side.BUY : dev.bourse.exchange.protocol.Side.SELL,
-                OrderType.get((short) image.type.code()),
-                timeInForce(number, image),
-                orders.price(number),
-                image.stopPrice,
-                image.displayQuantity,
-                image.displayed,
-                image.hidden,
-                image.filled,
-                orders.held(number),
-                image.postOnly,
-                orders.hasOptions(number) ? state.contingent.get(number).options.build() : OrderOptions.NONE);
+        ExchangeOrder.Builder order = new ExchangeOrder.Builder();
+        order.id = orders.orderId(number);
+        order.clientOrderId = id == ClientIds.NONE ? "" : state.clientOrderIds.text(id);
+        order.account = orders.accountId(number);
+        order.instrument = orders.instrumentId(number);
+        order.side =
+                orders.isBuy(number) ? dev.bourse.exchange.protocol.Side.BUY : dev.bourse.exchange.protocol.Side.SELL;
+        order.type = OrderType.get((short) image.type.code());
+        order.timeInForce = timeInForce(number, image);
+        order.price = orders.price(number);
+        order.stopPrice = image.stopPrice;
+        order.displayQuantity = image.displayQuantity;
+        order.displayed = image.displayed;
+        order.hidden = image.hidden;
+        order.filled = image.filled;
+        order.held = orders.held(number);
+        order.postOnly = image.postOnly;
+        order.options =
+                orders.hasOptions(number) ? state.contingent.get(number).options.build() : OrderOptions.NONE;
+        return order.build();
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.bourse.exchange.core;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.matching.BookImage;
+import dev.bourse.exchange.matching.MatchingPolicy;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderVisitor;
 import dev.bourse.exchange.matching.Phase;
@@ -17,7 +18,7 @@ import dev.bourse.exchange.snapshot.StateWriter;
  */
 final class CoreImage {
     /** Version of the format. Increase it with every change of the format, or of the hash of the same state. */
-    static final int VERSION = 7;
+    static final int VERSION = 8;
 
     private static final int NO_PHASE = Phase.values().length;
 
@@ -93,6 +94,7 @@ final class CoreImage {
         OrderBook book = instrument.book;
         book.copyTo(bookImage);
         out.putLong(bookImage.phase.code());
+        out.putLong(bookImage.policy.code());
         out.putLong(bookImage.lastPrice);
         out.putLong(bookImage.referencePrice);
         out.putLong(bookImage.marketPrice);
@@ -142,6 +144,7 @@ final class CoreImage {
     private void loadBook(OrderBook book, StateReader in) {
         book.copyTo(bookImage);
         bookImage.phase = Phase.of(in.getInt("phase", 0, NO_PHASE - 1));
+        bookImage.policy = MatchingPolicy.of(in.getInt("matching policy", 0, MatchingPolicy.values().length - 1));
         bookImage.lastPrice = in.getLong();
         bookImage.referencePrice = in.getLong();
         bookImage.marketPrice = in.getLong();

@@ -3,6 +3,7 @@ package dev.bourse.exchange.core;
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.Phase;
+import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.risk.InstrumentLimits;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +93,11 @@ final class Instrument {
     /** Returns the highest fee that a new order can pay. Only an order with a limit can become a maker. */
     int highestFeeBps(boolean hasLimit) {
         return hasLimit ? Math.max(makerFeeBps, takerFeeBps) : takerFeeBps;
+    }
+
+    /** Returns the policy of the book as messages name it. */
+    MatchingPolicy matchingPolicy() {
+        return MatchingPolicy.get((short) book.policy().code());
     }
 
     boolean hasTriggers() {

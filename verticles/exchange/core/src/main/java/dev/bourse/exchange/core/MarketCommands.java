@@ -3,6 +3,7 @@ package dev.bourse.exchange.core;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.matching.BookImage;
+import dev.bourse.exchange.matching.MatchingPolicy;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.Phase;
 import dev.bourse.exchange.protocol.AddAssetDecoder;
@@ -16,6 +17,7 @@ import dev.bourse.exchange.protocol.SetCapacitiesDecoder;
 import dev.bourse.exchange.protocol.SetFeesDecoder;
 import dev.bourse.exchange.protocol.SetInstrumentLimitsDecoder;
 import dev.bourse.exchange.protocol.SetMarketHaltDecoder;
+import dev.bourse.exchange.protocol.SetMatchingPolicyDecoder;
 import dev.bourse.exchange.protocol.SetPriceBandsDecoder;
 import dev.bourse.exchange.risk.Capacities;
 import dev.bourse.exchange.risk.InstrumentLimits;
@@ -144,6 +146,19 @@ final class MarketCommands {
         instrument.makerFeeBps = newMaker;
         instrument.takerFeeBps = newTaker;
         outputs.feesSet(instrument, maker, taker);
+        return RejectReason.NULL_VAL;
+    }
+
+    RejectReason setMatchingPolicy(SetMatchingPolicyDecoder command, CommandSubject subject) {
+        Instrument instrument = find(command.instrumentId(), subject);
+        if (instrument == null) {
+            return notFoundReason(subject);
+        }
+        if (command.policyRaw() > MatchingPolicy.PRICE_SIZE_TIME.code()) {
+            return RejectReason.MALFORMED;
+        }
+        outputs.matchingPolicySet(instrument.id, command.policy(), instrument.matchingPolicy());
+        instrument.book.setPolicy(MatchingPolicy.of(command.policyRaw()));
         return RejectReason.NULL_VAL;
     }
 

@@ -12,6 +12,8 @@ import dev.bourse.exchange.protocol.InstrumentAddedEncoder;
 import dev.bourse.exchange.protocol.InstrumentDelistedEncoder;
 import dev.bourse.exchange.protocol.InstrumentLimitsSetEncoder;
 import dev.bourse.exchange.protocol.MarketHaltSetEncoder;
+import dev.bourse.exchange.protocol.MatchingPolicy;
+import dev.bourse.exchange.protocol.MatchingPolicySetEncoder;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.PhaseChangedEncoder;
 import dev.bourse.exchange.protocol.PriceBandsSetEncoder;
@@ -25,6 +27,7 @@ final class MarketOutputs {
     private final InstrumentAddedEncoder instrumentAdded = new InstrumentAddedEncoder();
     private final InstrumentLimitsSetEncoder limitsSet = new InstrumentLimitsSetEncoder();
     private final FeesSetEncoder feesSet = new FeesSetEncoder();
+    private final MatchingPolicySetEncoder matchingPolicySet = new MatchingPolicySetEncoder();
     private final PriceBandsSetEncoder bandsSet = new PriceBandsSetEncoder();
     private final PhaseChangedEncoder phaseChanged = new PhaseChangedEncoder();
     private final AuctionUncrossedEncoder uncrossed = new AuctionUncrossedEncoder();
@@ -95,6 +98,19 @@ final class MarketOutputs {
                 .maxDayVolume(limits.maxDayVolume());
         numbering.buffer.putInt(limitsSet.offset() + InstrumentLimitsSetEncoder.paddingEncodingOffset(), 0);
         numbering.send(InstrumentLimitsSetEncoder.BLOCK_LENGTH);
+    }
+
+    void matchingPolicySet(int instrumentId, MatchingPolicy policy, MatchingPolicy oldPolicy) {
+        matchingPolicySet
+                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
+                .outputNumber(numbering.next())
+                .commandNumber(numbering.commandNumber)
+                .timestamp(numbering.timestamp)
+                .correlationId(numbering.correlationId)
+                .instrumentId(instrumentId)
+                .policy(policy)
+                .oldPolicy(oldPolicy);
+        numbering.send(MatchingPolicySetEncoder.BLOCK_LENGTH);
     }
 
     void feesSet(Instrument instrument, int oldMakerFeeBps, int oldTakerFeeBps) {

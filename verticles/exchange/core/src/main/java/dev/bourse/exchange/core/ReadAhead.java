@@ -108,7 +108,7 @@ final class ReadAhead {
         }
         int makers = orderCount;
         for (int i = 0; i < placeCount; i++) {
-            int maker = instruments[i].book.firstMatch(sides[i], prices[i]);
+            int maker = instruments[i].book.preview().firstMatch(sides[i], prices[i]);
             if (maker >= 0) {
                 sum += state.store.readAhead(maker);
                 takers[makers] = i;
@@ -139,7 +139,7 @@ final class ReadAhead {
             int taker = takers[i];
             quantities[taker] -= state.store.open(orderNumbers[i]);
             if (quantities[taker] > 0) {
-                int next = instruments[taker].book.nextByPriority(sides[taker].opposite(), orderNumbers[i]);
+                int next = instruments[taker].book.preview().nextByPriority(sides[taker].opposite(), orderNumbers[i]);
                 if (next >= 0) {
                     orderNumbers[end] = next;
                     takers[end++] = taker;

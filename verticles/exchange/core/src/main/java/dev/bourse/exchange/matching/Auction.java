@@ -83,18 +83,29 @@ final class Auction {
         PriceLevels sells = state.sides[Side.SELL.code()];
         long left = clearing.volume;
         while (left > 0) {
-            left -= match(buys, sells, clearing.price);
+            left -= match(buys, sells, clearing.price, left);
         }
         state.traded(clearing.price);
         state.guard.moveReference(clearing.price);
     }
 
-    private long match(PriceLevels buys, PriceLevels sells, long price) {
+    /** Returns the round of a side with its next share of the volume that is left. */
+    private MatchingRound round(Side side, long volume) {
+        MatchingRound round = state.store.rounds[side.code()];
+        if (round.isOver()) {
+            round.start(state.policy, state.sides[side.code()], volume);
+        }
+        return round;
+    }
+
+    private long match(PriceLevels buys, PriceLevels sells, long price, long volume) {
         OrderStore store = state.store;
-        int buy = buys.head(buys.best());
-        int sell = sells.head(sells.best());
+        MatchingRound buyers = round(Side.BUY, volume);
+        MatchingRound sellers = round(Side.SELL, volume);
+        int buy = buyers.order();
+        int sell = sellers.order();
         long[] records = store.records;
-        long fill = Math.min(records[buy + OPEN], records[sell + OPEN]);
+        long fill = Math.min(buyers.share(), sellers.share());
         state.listener.auctionMatched(
                 state.view(buy, records[buy + OrderStore.PRICE], store.remaining(buy) - fill),
                 state.otherView(sell, records[sell + OrderStore.PRICE], store.remaining(sell) - fill),
@@ -102,6 +113,8 @@ final class Auction {
                 fill);
         fill(buys, buy, fill);
         fill(sells, sell, fill);
+        buyers.take(fill);
+        sellers.take(fill);
         return fill;
     }
 

@@ -4,6 +4,8 @@ package dev.bourse.exchange.matching;
 public final class BookImage {
     /** The trading phase. */
     public Phase phase = Phase.CONTINUOUS;
+    /** Decides which of the orders at one price trade. */
+    public MatchingPolicy policy = MatchingPolicy.PRICE_TIME;
     /** The book's time in microseconds, or {@link Long#MIN_VALUE} before the first {@link OrderBook#advanceTo}. */
     public long now;
     /** The price of the last trade, or {@link OrderBook#NO_PRICE}. */

@@ -36,6 +36,19 @@ public final class BookPreview {
         estimator.estimate(request, limit(request), OrderRequest.MAX_QUANTITY, value, out);
     }
 
+    /**
+     * Returns the oldest order at the best price if an order with this limit reaches it, by its number in a numbered
+     * store, or -1.
+     */
+    public int firstMatch(Side side, long price) {
+        return state.firstMatch(side.code(), price);
+    }
+
+    /** Returns the order of a side that is next by price and time, by the numbers in a numbered store, or -1. */
+    public int nextByPriority(Side side, int number) {
+        return state.nextByPriority(side.code(), number);
+    }
+
     private long limit(OrderRequest request) {
         int side = request.side.code();
         boolean anyPrice = request.type == OrderType.MARKET

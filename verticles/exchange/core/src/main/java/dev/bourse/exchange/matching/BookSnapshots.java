@@ -127,6 +127,7 @@ final class BookSnapshots {
 
     void read(BookImage image) {
         image.phase = state.phase;
+        image.policy = state.policy;
         image.now = state.now;
         image.lastPrice = state.lastPrice;
         image.referencePrice = state.guard.reference;
@@ -140,6 +141,7 @@ final class BookSnapshots {
 
     void restore(BookImage image) {
         state.phase = image.phase;
+        state.policy = image.policy;
         state.now = image.now;
         state.lastPrice = image.lastPrice;
         state.guard.market = image.marketPrice;

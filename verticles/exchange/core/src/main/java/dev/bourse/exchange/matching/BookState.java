@@ -17,6 +17,7 @@ final class BookState {
     final PriceLevels[] stops;
 
     Phase phase = Phase.CONTINUOUS;
+    MatchingPolicy policy = MatchingPolicy.PRICE_TIME;
     /** Time of the log in microseconds. */
     long now = Long.MIN_VALUE;
 

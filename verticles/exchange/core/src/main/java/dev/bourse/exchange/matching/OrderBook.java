@@ -10,8 +10,8 @@ package dev.bourse.exchange.matching;
  * <p>A command is checked completely before anything changes. A rejected command changes nothing, is reported to the
  * listener, and returns the reason. No client input causes an exception.
  *
- * <p>Placing, cancelling, reducing, moving and each single execution take O(1). A new book is in
- * {@link Phase#CONTINUOUS}.
+ * <p>Placing, cancelling, reducing, moving and each single execution take O(1). With another policy than price-time, an
+ * order also reads all orders of the levels at which it trades. A new book is in {@link Phase#CONTINUOUS}.
  */
 public final class OrderBook {
     /** Means that there is no price, for example on an empty side or before the first trade. */
@@ -160,6 +160,16 @@ public final class OrderBook {
         return state.phase;
     }
 
+    /** Returns the policy for orders at the same price. */
+    public MatchingPolicy policy() {
+        return state.policy;
+    }
+
+    /** Sets the policy for all further trades. Open orders keep their places in time. */
+    public void setPolicy(MatchingPolicy policy) {
+        state.policy = policy;
+    }
+
     /** Returns the price band and the price collar of the book. */
     public PriceGuard guard() {
         return state.guard;
@@ -267,18 +277,6 @@ public final class OrderBook {
      */
     public void restoreOrder(OrderImage image) {
         snapshots.restore(image);
-    }
-
-    /**
-     * Returns the first order that an order with this limit would trade with, by its number in a numbered store, or -1.
-     */
-    public int firstMatch(Side side, long price) {
-        return state.firstMatch(side.code(), price);
-    }
-
-    /** Returns the order of a side that is next in priority, by the numbers in a numbered store, or -1. */
-    public int nextByPriority(Side side, int number) {
-        return state.nextByPriority(side.code(), number);
     }
 
     private PriceLevels levels(Side side) {

@@ -64,6 +64,8 @@ public final class OrderStore {
     private long[] details = {};
     /** The price levels of all books. */
     final LevelPool levels = new LevelPool();
+    /** A round for each {@link Side#code}. The books share them, because each command finishes its rounds. */
+    final MatchingRound[] rounds = {new MatchingRound(this), new MatchingRound(this)};
 
     private final OrderIndex index;
     /** Bits of an order id that are the number of its record, or 0 if the store uses the index. */

@@ -7,7 +7,7 @@ import static dev.bourse.exchange.matching.OrderStore.OPEN;
 import static dev.bourse.exchange.matching.OrderStore.PEAK;
 import static dev.bourse.exchange.matching.OrderStore.PRICE;
 
-/** Matches an incoming order with the opposite side, best level first and oldest order first. */
+/** Matches an incoming order with the opposite side, best level first and then by the book's policy. */
 final class Sweep {
     /** Why the last sweep ended. */
     enum End {
@@ -51,15 +51,17 @@ final class Sweep {
             if (price < state.guard.low || price > state.guard.high) {
                 end = End.PRICE_BAND;
                 state.guard.interrupt(price);
-            } else {
-                left = level(other, level, price, taker, flags, left);
+            } else if (state.policy == MatchingPolicy.PRICE_TIME) {
+                left = byTime(other, level, price, taker, flags, left);
+            } else if (clearOwnOrders(other, level, taker, flags)) {
+                left = byRound(other, price, taker, left);
             }
         }
         store.records[taker + FILLED] += quantity - left;
         return left;
     }
 
-    private long level(PriceLevels other, int level, long price, int taker, int flags, long quantity) {
+    private long byTime(PriceLevels other, int level, long price, int taker, int flags, long quantity) {
         long[] records = store.records;
         boolean prevents = OrderFlags.selfTradeCode(flags) != 0;
         long left = quantity;
@@ -78,6 +80,37 @@ final class Sweep {
             maker = other.head(level);
         }
         return left;
+    }
+
+    /** Trades one round at the best level, and returns the open quantity. */
+    private long byRound(PriceLevels other, long price, int taker, long quantity) {
+        int level = other.best();
+        MatchingRound round = store.rounds[store.side(taker).opposite().code()];
+        round.start(state.policy, other, quantity);
+        long left = quantity;
+        while (!round.isOver()) {
+            long fill = round.share();
+            left -= fill;
+            trade(other, level, round.order(), taker, price, fill, left);
+            round.take(fill);
+        }
+        return left;
+    }
+
+    /**
+     * Applies self-trade prevention to a whole level, since a round meets all of its orders at once. Returns whether
+     * the incoming order can trade there.
+     */
+    private boolean clearOwnOrders(PriceLevels other, int level, int taker, int flags) {
+        int maker = OrderFlags.selfTradeCode(flags) == 0 ? 0 : other.head(level);
+        while (maker != 0) {
+            int behind = other.behind(maker);
+            if (store.records[maker + ACCOUNT] == store.records[taker + ACCOUNT]) {
+                preventSelfTrade(other, level, maker, flags);
+            }
+            maker = behind;
+        }
+        return end == End.DONE && other.best() == level;
     }
 
     private void trade(PriceLevels other, int level, int maker, int taker, long price, long fill, long left) {

@@ -95,7 +95,8 @@ final class SweepEstimator {
                 hidden += store.hidden(order);
             } else if (rule != SelfTradePrevention.CANCEL_RESTING) {
                 // Hidden quantity only appears behind the account's own order, so the sweep does not reach it.
-                return displayed;
+                // The other policies stop before the level.
+                return state.policy == MatchingPolicy.PRICE_TIME ? displayed : 0;
             }
         }
         return ~(request.displayedOnly ? displayed : displayed + hidden);

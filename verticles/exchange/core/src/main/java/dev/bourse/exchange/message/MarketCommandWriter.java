@@ -10,6 +10,7 @@ import dev.bourse.exchange.protocol.EndDayEncoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.HashBookEncoder;
 import dev.bourse.exchange.protocol.MarkSnapshotEncoder;
+import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.MessageHeaderEncoder;
 import dev.bourse.exchange.protocol.OverrideDayEncoder;
 import dev.bourse.exchange.protocol.Phase;
@@ -19,6 +20,7 @@ import dev.bourse.exchange.protocol.SetCapacitiesEncoder;
 import dev.bourse.exchange.protocol.SetFeesEncoder;
 import dev.bourse.exchange.protocol.SetInstrumentLimitsEncoder;
 import dev.bourse.exchange.protocol.SetMarketHaltEncoder;
+import dev.bourse.exchange.protocol.SetMatchingPolicyEncoder;
 import dev.bourse.exchange.protocol.SetPriceBandsEncoder;
 import dev.bourse.exchange.protocol.TickEncoder;
 import org.agrona.MutableDirectBuffer;
@@ -41,6 +43,7 @@ public final class MarketCommandWriter {
     private final SetInstrumentLimitsEncoder setInstrumentLimits = new SetInstrumentLimitsEncoder();
     private final SetCapacitiesEncoder setCapacities = new SetCapacitiesEncoder();
     private final SetFeesEncoder setFees = new SetFeesEncoder();
+    private final SetMatchingPolicyEncoder setMatchingPolicy = new SetMatchingPolicyEncoder();
     private final SetPriceBandsEncoder setPriceBands = new SetPriceBandsEncoder();
     private final SetMarketHaltEncoder setMarketHalt = new SetMarketHaltEncoder();
     private final HashBookEncoder hashBook = new HashBookEncoder();
@@ -146,6 +149,16 @@ public final class MarketCommandWriter {
                 .makerFeeBps(makerFeeBps)
                 .takerFeeBps(takerFeeBps);
         return HEADER + SetFeesEncoder.BLOCK_LENGTH;
+    }
+
+    /** Sets the matching policy of an instrument for all further trades. */
+    public int setMatchingPolicy(long correlationId, int instrumentId, MatchingPolicy policy) {
+        setMatchingPolicy
+                .wrapAndApplyHeader(buffer, 0, header)
+                .correlationId(correlationId)
+                .instrumentId(instrumentId)
+                .policy(policy);
+        return HEADER + SetMatchingPolicyEncoder.BLOCK_LENGTH;
     }
 
     /**

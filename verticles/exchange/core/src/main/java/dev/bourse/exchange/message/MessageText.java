@@ -6,6 +6,8 @@ import dev.bourse.exchange.protocol.AccountOpenedDecoder;
 import dev.bourse.exchange.protocol.AddAssetDecoder;
 import dev.bourse.exchange.protocol.AddInstrumentDecoder;
 import dev.bourse.exchange.protocol.AllCancelledDecoder;
+import dev.bourse.exchange.protocol.AnnounceDepositDecoder;
+import dev.bourse.exchange.protocol.ApprovalLimitSetDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.AuctionUncrossedDecoder;
 import dev.bourse.exchange.protocol.BookHashedDecoder;
@@ -13,16 +15,21 @@ import dev.bourse.exchange.protocol.CalendarSetDecoder;
 import dev.bourse.exchange.protocol.CancelAllOfAccountDecoder;
 import dev.bourse.exchange.protocol.CancelAllOfInstrumentDecoder;
 import dev.bourse.exchange.protocol.CancelOrderDecoder;
+import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
 import dev.bourse.exchange.protocol.CapacitiesSetDecoder;
 import dev.bourse.exchange.protocol.ChangeKycDecoder;
 import dev.bourse.exchange.protocol.ChangePhaseDecoder;
+import dev.bourse.exchange.protocol.ChangeTransferDecoder;
 import dev.bourse.exchange.protocol.CloseAccountDecoder;
+import dev.bourse.exchange.protocol.CorrectTransferDecoder;
 import dev.bourse.exchange.protocol.DayEndedDecoder;
 import dev.bourse.exchange.protocol.DayOverriddenDecoder;
 import dev.bourse.exchange.protocol.DelistInstrumentDecoder;
+import dev.bourse.exchange.protocol.DepositDecoder;
 import dev.bourse.exchange.protocol.EndDayDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.FeesSetDecoder;
+import dev.bourse.exchange.protocol.FillPreviewedDecoder;
 import dev.bourse.exchange.protocol.HashBookDecoder;
 import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
 import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
@@ -32,31 +39,41 @@ import dev.bourse.exchange.protocol.KycChangedDecoder;
 import dev.bourse.exchange.protocol.MarkSnapshotDecoder;
 import dev.bourse.exchange.protocol.MarketHaltSetDecoder;
 import dev.bourse.exchange.protocol.MarketTransitionDecoder;
+import dev.bourse.exchange.protocol.MatchingPolicySetDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OpenAccountDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
+import dev.bourse.exchange.protocol.OrderPreviewedDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
 import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
 import dev.bourse.exchange.protocol.OverrideDayDecoder;
 import dev.bourse.exchange.protocol.PhaseChangedDecoder;
 import dev.bourse.exchange.protocol.PlaceOrderDecoder;
+import dev.bourse.exchange.protocol.PlaceOrderWithOptionsDecoder;
 import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.protocol.ReplaceOrderDecoder;
 import dev.bourse.exchange.protocol.ScheduleTransitionDecoder;
 import dev.bourse.exchange.protocol.SetAccountLimitsDecoder;
+import dev.bourse.exchange.protocol.SetApprovalLimitDecoder;
 import dev.bourse.exchange.protocol.SetCalendarDecoder;
+import dev.bourse.exchange.protocol.SetCancelTimerDecoder;
 import dev.bourse.exchange.protocol.SetCapacitiesDecoder;
 import dev.bourse.exchange.protocol.SetFeesDecoder;
 import dev.bourse.exchange.protocol.SetInstrumentLimitsDecoder;
 import dev.bourse.exchange.protocol.SetKillSwitchDecoder;
 import dev.bourse.exchange.protocol.SetMarketHaltDecoder;
+import dev.bourse.exchange.protocol.SetMatchingPolicyDecoder;
 import dev.bourse.exchange.protocol.SetPriceBandsDecoder;
 import dev.bourse.exchange.protocol.SnapshotMarkedDecoder;
 import dev.bourse.exchange.protocol.TickDecoder;
+import dev.bourse.exchange.protocol.TransferChangedDecoder;
 import dev.bourse.exchange.protocol.TransitionScheduledDecoder;
+import dev.bourse.exchange.protocol.WithdrawDecoder;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
@@ -65,233 +82,101 @@ import org.agrona.DirectBuffer;
  */
 public final class MessageText {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final TransferText transfers = new TransferText();
-    private final OptionsText options = new OptionsText();
-    private final OpenAccountDecoder openAccount = new OpenAccountDecoder();
-    private final ChangeKycDecoder changeKyc = new ChangeKycDecoder();
-    private final CloseAccountDecoder closeAccount = new CloseAccountDecoder();
-    private final AddAssetDecoder addAsset = new AddAssetDecoder();
-    private final AddInstrumentDecoder addInstrument = new AddInstrumentDecoder();
-    private final SetInstrumentLimitsDecoder setInstrumentLimits = new SetInstrumentLimitsDecoder();
-    private final SetAccountLimitsDecoder setAccountLimits = new SetAccountLimitsDecoder();
-    private final SetCapacitiesDecoder setCapacities = new SetCapacitiesDecoder();
-    private final SetFeesDecoder setFees = new SetFeesDecoder();
-    private final SetPriceBandsDecoder setPriceBands = new SetPriceBandsDecoder();
-    private final ChangePhaseDecoder changePhase = new ChangePhaseDecoder();
-    private final SetMarketHaltDecoder setMarketHalt = new SetMarketHaltDecoder();
-    private final HashBookDecoder hashBook = new HashBookDecoder();
-    private final DelistInstrumentDecoder delistInstrument = new DelistInstrumentDecoder();
-    private final PlaceOrderDecoder placeOrder = new PlaceOrderDecoder();
-    private final ReplaceOrderDecoder replaceOrder = new ReplaceOrderDecoder();
-    private final CancelOrderDecoder cancelOrder = new CancelOrderDecoder();
-    private final CancelAllOfAccountDecoder cancelAllOfAccount = new CancelAllOfAccountDecoder();
-    private final CancelAllOfInstrumentDecoder cancelAllOfInstrument = new CancelAllOfInstrumentDecoder();
-    private final SetKillSwitchDecoder setKillSwitch = new SetKillSwitchDecoder();
-    private final TickDecoder tick = new TickDecoder();
-    private final EndDayDecoder endDay = new EndDayDecoder();
-    private final MarkSnapshotDecoder markSnapshot = new MarkSnapshotDecoder();
-    private final SetCalendarDecoder setCalendar = new SetCalendarDecoder();
-    private final ScheduleTransitionDecoder scheduleTransition = new ScheduleTransitionDecoder();
-    private final OverrideDayDecoder overrideDay = new OverrideDayDecoder();
-    private final RejectedDecoder rejected = new RejectedDecoder();
-    private final AccountOpenedDecoder accountOpened = new AccountOpenedDecoder();
-    private final KycChangedDecoder kycChanged = new KycChangedDecoder();
-    private final AccountClosedDecoder accountClosed = new AccountClosedDecoder();
-    private final AssetAddedDecoder assetAdded = new AssetAddedDecoder();
-    private final InstrumentAddedDecoder instrumentAdded = new InstrumentAddedDecoder();
-    private final InstrumentLimitsSetDecoder instrumentLimitsSet = new InstrumentLimitsSetDecoder();
-    private final AccountLimitsSetDecoder accountLimitsSet = new AccountLimitsSetDecoder();
-    private final FeesSetDecoder feesSet = new FeesSetDecoder();
-    private final PriceBandsSetDecoder priceBandsSet = new PriceBandsSetDecoder();
-    private final PhaseChangedDecoder phaseChanged = new PhaseChangedDecoder();
-    private final MarketHaltSetDecoder marketHaltSet = new MarketHaltSetDecoder();
-    private final BookHashedDecoder bookHashed = new BookHashedDecoder();
-    private final InstrumentDelistedDecoder instrumentDelisted = new InstrumentDelistedDecoder();
-    private final OrderAcceptedDecoder orderAccepted = new OrderAcceptedDecoder();
-    private final ExecutedDecoder executed = new ExecutedDecoder();
-    private final OrderCancelledDecoder orderCancelled = new OrderCancelledDecoder();
-    private final OrderReplacedDecoder orderReplaced = new OrderReplacedDecoder();
-    private final OrderRestedDecoder orderRested = new OrderRestedDecoder();
-    private final OrderTriggeredDecoder orderTriggered = new OrderTriggeredDecoder();
-    private final AllCancelledDecoder allCancelled = new AllCancelledDecoder();
-    private final KillSwitchSetDecoder killSwitchSet = new KillSwitchSetDecoder();
-    private final DayEndedDecoder dayEnded = new DayEndedDecoder();
-    private final CapacitiesSetDecoder capacitiesSet = new CapacitiesSetDecoder();
-    private final AuctionUncrossedDecoder auctionUncrossed = new AuctionUncrossedDecoder();
-    private final SnapshotMarkedDecoder snapshotMarked = new SnapshotMarkedDecoder();
-    private final CalendarSetDecoder calendarSet = new CalendarSetDecoder();
-    private final TransitionScheduledDecoder transitionScheduled = new TransitionScheduledDecoder();
-    private final DayOverriddenDecoder dayOverridden = new DayOverriddenDecoder();
-    private final MarketTransitionDecoder marketTransition = new MarketTransitionDecoder();
+    private final Map<Integer, Decoding> decodings = Map.ofEntries(
+            message(OpenAccountDecoder.TEMPLATE_ID, new OpenAccountDecoder()::wrapAndApplyHeader),
+            message(ChangeKycDecoder.TEMPLATE_ID, new ChangeKycDecoder()::wrapAndApplyHeader),
+            message(CloseAccountDecoder.TEMPLATE_ID, new CloseAccountDecoder()::wrapAndApplyHeader),
+            message(DepositDecoder.TEMPLATE_ID, new DepositDecoder()::wrapAndApplyHeader),
+            message(WithdrawDecoder.TEMPLATE_ID, new WithdrawDecoder()::wrapAndApplyHeader),
+            message(AddAssetDecoder.TEMPLATE_ID, new AddAssetDecoder()::wrapAndApplyHeader),
+            message(AddInstrumentDecoder.TEMPLATE_ID, new AddInstrumentDecoder()::wrapAndApplyHeader),
+            message(SetInstrumentLimitsDecoder.TEMPLATE_ID, new SetInstrumentLimitsDecoder()::wrapAndApplyHeader),
+            message(SetAccountLimitsDecoder.TEMPLATE_ID, new SetAccountLimitsDecoder()::wrapAndApplyHeader),
+            message(SetFeesDecoder.TEMPLATE_ID, new SetFeesDecoder()::wrapAndApplyHeader),
+            message(SetMatchingPolicyDecoder.TEMPLATE_ID, new SetMatchingPolicyDecoder()::wrapAndApplyHeader),
+            message(SetPriceBandsDecoder.TEMPLATE_ID, new SetPriceBandsDecoder()::wrapAndApplyHeader),
+            message(ChangePhaseDecoder.TEMPLATE_ID, new ChangePhaseDecoder()::wrapAndApplyHeader),
+            message(PlaceOrderDecoder.TEMPLATE_ID, new PlaceOrderDecoder()::wrapAndApplyHeader),
+            message(ReplaceOrderDecoder.TEMPLATE_ID, new ReplaceOrderDecoder()::wrapAndApplyHeader),
+            message(CancelOrderDecoder.TEMPLATE_ID, new CancelOrderDecoder()::wrapAndApplyHeader),
+            message(CancelAllOfAccountDecoder.TEMPLATE_ID, new CancelAllOfAccountDecoder()::wrapAndApplyHeader),
+            message(CancelAllOfInstrumentDecoder.TEMPLATE_ID, new CancelAllOfInstrumentDecoder()::wrapAndApplyHeader),
+            message(SetKillSwitchDecoder.TEMPLATE_ID, new SetKillSwitchDecoder()::wrapAndApplyHeader),
+            message(TickDecoder.TEMPLATE_ID, new TickDecoder()::wrapAndApplyHeader),
+            message(EndDayDecoder.TEMPLATE_ID, new EndDayDecoder()::wrapAndApplyHeader),
+            message(MarkSnapshotDecoder.TEMPLATE_ID, new MarkSnapshotDecoder()::wrapAndApplyHeader),
+            message(AnnounceDepositDecoder.TEMPLATE_ID, new AnnounceDepositDecoder()::wrapAndApplyHeader),
+            message(ChangeTransferDecoder.TEMPLATE_ID, new ChangeTransferDecoder()::wrapAndApplyHeader),
+            message(CorrectTransferDecoder.TEMPLATE_ID, new CorrectTransferDecoder()::wrapAndApplyHeader),
+            message(SetApprovalLimitDecoder.TEMPLATE_ID, new SetApprovalLimitDecoder()::wrapAndApplyHeader),
+            message(PlaceOrderWithOptionsDecoder.TEMPLATE_ID, new PlaceOrderWithOptionsDecoder()::wrapAndApplyHeader),
+            message(SetCancelTimerDecoder.TEMPLATE_ID, new SetCancelTimerDecoder()::wrapAndApplyHeader),
+            message(SetMarketHaltDecoder.TEMPLATE_ID, new SetMarketHaltDecoder()::wrapAndApplyHeader),
+            message(HashBookDecoder.TEMPLATE_ID, new HashBookDecoder()::wrapAndApplyHeader),
+            message(DelistInstrumentDecoder.TEMPLATE_ID, new DelistInstrumentDecoder()::wrapAndApplyHeader),
+            message(SetCapacitiesDecoder.TEMPLATE_ID, new SetCapacitiesDecoder()::wrapAndApplyHeader),
+            message(SetCalendarDecoder.TEMPLATE_ID, new SetCalendarDecoder()::wrapAndApplyHeader),
+            message(ScheduleTransitionDecoder.TEMPLATE_ID, new ScheduleTransitionDecoder()::wrapAndApplyHeader),
+            message(OverrideDayDecoder.TEMPLATE_ID, new OverrideDayDecoder()::wrapAndApplyHeader),
+            message(RejectedDecoder.TEMPLATE_ID, new RejectedDecoder()::wrapAndApplyHeader),
+            message(AccountOpenedDecoder.TEMPLATE_ID, new AccountOpenedDecoder()::wrapAndApplyHeader),
+            message(KycChangedDecoder.TEMPLATE_ID, new KycChangedDecoder()::wrapAndApplyHeader),
+            message(AccountClosedDecoder.TEMPLATE_ID, new AccountClosedDecoder()::wrapAndApplyHeader),
+            message(TransferChangedDecoder.TEMPLATE_ID, new TransferChangedDecoder()::wrapAndApplyHeader),
+            message(AssetAddedDecoder.TEMPLATE_ID, new AssetAddedDecoder()::wrapAndApplyHeader),
+            message(InstrumentAddedDecoder.TEMPLATE_ID, new InstrumentAddedDecoder()::wrapAndApplyHeader),
+            message(InstrumentLimitsSetDecoder.TEMPLATE_ID, new InstrumentLimitsSetDecoder()::wrapAndApplyHeader),
+            message(AccountLimitsSetDecoder.TEMPLATE_ID, new AccountLimitsSetDecoder()::wrapAndApplyHeader),
+            message(FeesSetDecoder.TEMPLATE_ID, new FeesSetDecoder()::wrapAndApplyHeader),
+            message(MatchingPolicySetDecoder.TEMPLATE_ID, new MatchingPolicySetDecoder()::wrapAndApplyHeader),
+            message(PriceBandsSetDecoder.TEMPLATE_ID, new PriceBandsSetDecoder()::wrapAndApplyHeader),
+            message(PhaseChangedDecoder.TEMPLATE_ID, new PhaseChangedDecoder()::wrapAndApplyHeader),
+            message(OrderAcceptedDecoder.TEMPLATE_ID, new OrderAcceptedDecoder()::wrapAndApplyHeader),
+            message(ExecutedDecoder.TEMPLATE_ID, new ExecutedDecoder()::wrapAndApplyHeader),
+            message(OrderCancelledDecoder.TEMPLATE_ID, new OrderCancelledDecoder()::wrapAndApplyHeader),
+            message(OrderReplacedDecoder.TEMPLATE_ID, new OrderReplacedDecoder()::wrapAndApplyHeader),
+            message(OrderRestedDecoder.TEMPLATE_ID, new OrderRestedDecoder()::wrapAndApplyHeader),
+            message(OrderTriggeredDecoder.TEMPLATE_ID, new OrderTriggeredDecoder()::wrapAndApplyHeader),
+            message(AllCancelledDecoder.TEMPLATE_ID, new AllCancelledDecoder()::wrapAndApplyHeader),
+            message(KillSwitchSetDecoder.TEMPLATE_ID, new KillSwitchSetDecoder()::wrapAndApplyHeader),
+            message(DayEndedDecoder.TEMPLATE_ID, new DayEndedDecoder()::wrapAndApplyHeader),
+            message(AuctionUncrossedDecoder.TEMPLATE_ID, new AuctionUncrossedDecoder()::wrapAndApplyHeader),
+            message(BookHashedDecoder.TEMPLATE_ID, new BookHashedDecoder()::wrapAndApplyHeader),
+            message(SnapshotMarkedDecoder.TEMPLATE_ID, new SnapshotMarkedDecoder()::wrapAndApplyHeader),
+            message(ApprovalLimitSetDecoder.TEMPLATE_ID, new ApprovalLimitSetDecoder()::wrapAndApplyHeader),
+            message(OrderOptionsSetDecoder.TEMPLATE_ID, new OrderOptionsSetDecoder()::wrapAndApplyHeader),
+            message(FillPreviewedDecoder.TEMPLATE_ID, new FillPreviewedDecoder()::wrapAndApplyHeader),
+            message(OrderPreviewedDecoder.TEMPLATE_ID, new OrderPreviewedDecoder()::wrapAndApplyHeader),
+            message(CancelTimerSetDecoder.TEMPLATE_ID, new CancelTimerSetDecoder()::wrapAndApplyHeader),
+            message(CapacitiesSetDecoder.TEMPLATE_ID, new CapacitiesSetDecoder()::wrapAndApplyHeader),
+            message(CalendarSetDecoder.TEMPLATE_ID, new CalendarSetDecoder()::wrapAndApplyHeader),
+            message(TransitionScheduledDecoder.TEMPLATE_ID, new TransitionScheduledDecoder()::wrapAndApplyHeader),
+            message(DayOverriddenDecoder.TEMPLATE_ID, new DayOverriddenDecoder()::wrapAndApplyHeader),
+            message(MarketTransitionDecoder.TEMPLATE_ID, new MarketTransitionDecoder()::wrapAndApplyHeader),
+            message(MarketHaltSetDecoder.TEMPLATE_ID, new MarketHaltSetDecoder()::wrapAndApplyHeader),
+            message(InstrumentDelistedDecoder.TEMPLATE_ID, new InstrumentDelistedDecoder()::wrapAndApplyHeader));
+
+    /** Points a generated decoder at a message, and returns the decoder. */
+    private interface Decoding {
+        Object wrap(DirectBuffer buffer, int offset, MessageHeaderDecoder header);
+    }
 
     /**
      * Returns the text of the message at an offset. If the schema has no such message, the text contains the ids in its
      * header.
      */
     public String text(DirectBuffer buffer, int offset) {
-        header.wrap(buffer, offset);
-        int templateId = header.templateId();
-        String sbe = command(buffer, offset);
-        if (sbe.isEmpty()) {
-            sbe = output(buffer, offset);
+        Decoding decoding = decodings.get(header.wrap(buffer, offset).templateId());
+        if (decoding == null) {
+            return "Unknown templateId=" + header.templateId() + " schemaId=" + header.schemaId();
         }
-        if (sbe.isEmpty()) {
-            sbe = day(buffer, offset);
-        }
-        if (sbe.isEmpty()) {
-            sbe = transfers.text(buffer, offset, header);
-        }
-        if (sbe.isEmpty()) {
-            sbe = options.text(buffer, offset, header);
-        }
-        if (sbe.isEmpty()) {
-            return "Unknown templateId=" + templateId + " schemaId=" + header.schemaId();
-        }
+        String sbe = decoding.wrap(buffer, offset, header).toString();
         int name = sbe.indexOf(']');
         int fields = sbe.indexOf("):") + 2;
         return (sbe.substring(1, name) + ' ' + sbe.substring(fields).replace('|', ' ')).replace("\0", "");
     }
 
-    private String command(DirectBuffer buffer, int at) {
-        return switch (header.templateId()) {
-            case OpenAccountDecoder.TEMPLATE_ID ->
-                openAccount.wrapAndApplyHeader(buffer, at, header).toString();
-            case ChangeKycDecoder.TEMPLATE_ID ->
-                changeKyc.wrapAndApplyHeader(buffer, at, header).toString();
-            case CloseAccountDecoder.TEMPLATE_ID ->
-                closeAccount.wrapAndApplyHeader(buffer, at, header).toString();
-            case PlaceOrderDecoder.TEMPLATE_ID ->
-                placeOrder.wrapAndApplyHeader(buffer, at, header).toString();
-            case ReplaceOrderDecoder.TEMPLATE_ID ->
-                replaceOrder.wrapAndApplyHeader(buffer, at, header).toString();
-            case CancelOrderDecoder.TEMPLATE_ID ->
-                cancelOrder.wrapAndApplyHeader(buffer, at, header).toString();
-            case CancelAllOfAccountDecoder.TEMPLATE_ID ->
-                cancelAllOfAccount.wrapAndApplyHeader(buffer, at, header).toString();
-            case CancelAllOfInstrumentDecoder.TEMPLATE_ID ->
-                cancelAllOfInstrument.wrapAndApplyHeader(buffer, at, header).toString();
-            case SetKillSwitchDecoder.TEMPLATE_ID ->
-                setKillSwitch.wrapAndApplyHeader(buffer, at, header).toString();
-            case TickDecoder.TEMPLATE_ID ->
-                tick.wrapAndApplyHeader(buffer, at, header).toString();
-            case EndDayDecoder.TEMPLATE_ID ->
-                endDay.wrapAndApplyHeader(buffer, at, header).toString();
-            case MarkSnapshotDecoder.TEMPLATE_ID ->
-                markSnapshot.wrapAndApplyHeader(buffer, at, header).toString();
-            default -> marketCommand(buffer, at);
-        };
-    }
-
-    private String marketCommand(DirectBuffer buffer, int at) {
-        return switch (header.templateId()) {
-            case AddAssetDecoder.TEMPLATE_ID ->
-                addAsset.wrapAndApplyHeader(buffer, at, header).toString();
-            case AddInstrumentDecoder.TEMPLATE_ID ->
-                addInstrument.wrapAndApplyHeader(buffer, at, header).toString();
-            case SetInstrumentLimitsDecoder.TEMPLATE_ID ->
-                setInstrumentLimits.wrapAndApplyHeader(buffer, at, header).toString();
-            case SetAccountLimitsDecoder.TEMPLATE_ID ->
-                setAccountLimits.wrapAndApplyHeader(buffer, at, header).toString();
-            case SetCapacitiesDecoder.TEMPLATE_ID ->
-                setCapacities.wrapAndApplyHeader(buffer, at, header).toString();
-            case SetFeesDecoder.TEMPLATE_ID ->
-                setFees.wrapAndApplyHeader(buffer, at, header).toString();
-            case SetPriceBandsDecoder.TEMPLATE_ID ->
-                setPriceBands.wrapAndApplyHeader(buffer, at, header).toString();
-            case ChangePhaseDecoder.TEMPLATE_ID ->
-                changePhase.wrapAndApplyHeader(buffer, at, header).toString();
-            case SetMarketHaltDecoder.TEMPLATE_ID ->
-                setMarketHalt.wrapAndApplyHeader(buffer, at, header).toString();
-            case HashBookDecoder.TEMPLATE_ID ->
-                hashBook.wrapAndApplyHeader(buffer, at, header).toString();
-            case DelistInstrumentDecoder.TEMPLATE_ID ->
-                delistInstrument.wrapAndApplyHeader(buffer, at, header).toString();
-            default -> "";
-        };
-    }
-
-    private String output(DirectBuffer buffer, int at) {
-        return switch (header.templateId()) {
-            case OrderAcceptedDecoder.TEMPLATE_ID ->
-                orderAccepted.wrapAndApplyHeader(buffer, at, header).toString();
-            case ExecutedDecoder.TEMPLATE_ID ->
-                executed.wrapAndApplyHeader(buffer, at, header).toString();
-            case OrderCancelledDecoder.TEMPLATE_ID ->
-                orderCancelled.wrapAndApplyHeader(buffer, at, header).toString();
-            case OrderReplacedDecoder.TEMPLATE_ID ->
-                orderReplaced.wrapAndApplyHeader(buffer, at, header).toString();
-            case OrderRestedDecoder.TEMPLATE_ID ->
-                orderRested.wrapAndApplyHeader(buffer, at, header).toString();
-            case OrderTriggeredDecoder.TEMPLATE_ID ->
-                orderTriggered.wrapAndApplyHeader(buffer, at, header).toString();
-            case RejectedDecoder.TEMPLATE_ID ->
-                rejected.wrapAndApplyHeader(buffer, at, header).toString();
-            default -> rareOutput(buffer, at);
-        };
-    }
-
-    private String rareOutput(DirectBuffer buffer, int at) {
-        return switch (header.templateId()) {
-            case AccountOpenedDecoder.TEMPLATE_ID ->
-                accountOpened.wrapAndApplyHeader(buffer, at, header).toString();
-            case KycChangedDecoder.TEMPLATE_ID ->
-                kycChanged.wrapAndApplyHeader(buffer, at, header).toString();
-            case AccountClosedDecoder.TEMPLATE_ID ->
-                accountClosed.wrapAndApplyHeader(buffer, at, header).toString();
-            case AssetAddedDecoder.TEMPLATE_ID ->
-                assetAdded.wrapAndApplyHeader(buffer, at, header).toString();
-            case InstrumentAddedDecoder.TEMPLATE_ID ->
-                instrumentAdded.wrapAndApplyHeader(buffer, at, header).toString();
-            case InstrumentLimitsSetDecoder.TEMPLATE_ID ->
-                instrumentLimitsSet.wrapAndApplyHeader(buffer, at, header).toString();
-            case AccountLimitsSetDecoder.TEMPLATE_ID ->
-                accountLimitsSet.wrapAndApplyHeader(buffer, at, header).toString();
-            case FeesSetDecoder.TEMPLATE_ID ->
-                feesSet.wrapAndApplyHeader(buffer, at, header).toString();
-            case PriceBandsSetDecoder.TEMPLATE_ID ->
-                priceBandsSet.wrapAndApplyHeader(buffer, at, header).toString();
-            case PhaseChangedDecoder.TEMPLATE_ID ->
-                phaseChanged.wrapAndApplyHeader(buffer, at, header).toString();
-            case MarketHaltSetDecoder.TEMPLATE_ID ->
-                marketHaltSet.wrapAndApplyHeader(buffer, at, header).toString();
-            case BookHashedDecoder.TEMPLATE_ID ->
-                bookHashed.wrapAndApplyHeader(buffer, at, header).toString();
-            case InstrumentDelistedDecoder.TEMPLATE_ID ->
-                instrumentDelisted.wrapAndApplyHeader(buffer, at, header).toString();
-            case AllCancelledDecoder.TEMPLATE_ID ->
-                allCancelled.wrapAndApplyHeader(buffer, at, header).toString();
-            case KillSwitchSetDecoder.TEMPLATE_ID ->
-                killSwitchSet.wrapAndApplyHeader(buffer, at, header).toString();
-            case CapacitiesSetDecoder.TEMPLATE_ID ->
-                capacitiesSet.wrapAndApplyHeader(buffer, at, header).toString();
-            case DayEndedDecoder.TEMPLATE_ID ->
-                dayEnded.wrapAndApplyHeader(buffer, at, header).toString();
-            case AuctionUncrossedDecoder.TEMPLATE_ID ->
-                auctionUncrossed.wrapAndApplyHeader(buffer, at, header).toString();
-            case SnapshotMarkedDecoder.TEMPLATE_ID ->
-                snapshotMarked.wrapAndApplyHeader(buffer, at, header).toString();
-            default -> "";
-        };
-    }
-
-    /** Returns the text of a command or output about trading days. */
-    private String day(DirectBuffer buffer, int at) {
-        return switch (header.templateId()) {
-            case SetCalendarDecoder.TEMPLATE_ID ->
-                setCalendar.wrapAndApplyHeader(buffer, at, header).toString();
-            case ScheduleTransitionDecoder.TEMPLATE_ID ->
-                scheduleTransition.wrapAndApplyHeader(buffer, at, header).toString();
-            case OverrideDayDecoder.TEMPLATE_ID ->
-                overrideDay.wrapAndApplyHeader(buffer, at, header).toString();
-            case CalendarSetDecoder.TEMPLATE_ID ->
-                calendarSet.wrapAndApplyHeader(buffer, at, header).toString();
-            case TransitionScheduledDecoder.TEMPLATE_ID ->
-                transitionScheduled.wrapAndApplyHeader(buffer, at, header).toString();
-            case DayOverriddenDecoder.TEMPLATE_ID ->
-                dayOverridden.wrapAndApplyHeader(buffer, at, header).toString();
-            case MarketTransitionDecoder.TEMPLATE_ID ->
-                marketTransition.wrapAndApplyHeader(buffer, at, header).toString();
-            default -> "";
-        };
+    private static Map.Entry<Integer, Decoding> message(int templateId, Decoding decoding) {
+        return Map.entry(templateId, decoding);
     }
 }

@@ -1,5 +1,6 @@
 package dev.bourse.exchange.state;
 
+import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
 
 /**
@@ -13,6 +14,7 @@ import dev.bourse.exchange.protocol.Phase;
  * @param tickQuoteUnits smallest units of the quote asset that a lot costs at a price of one tick
  * @param makerFeeBps maker fee of new orders in basis points
  * @param takerFeeBps taker fee of new orders in basis points
+ * @param matchingPolicy decides which of the orders at one price trade
  * @param phase trading phase
  * @param marketPrice price of the last trade, or the reference price if that was set later, in ticks, 0 for none
  * @param lastPrice price of the last trade in ticks, 0 before the first
@@ -26,6 +28,41 @@ public record ExchangeInstrument(
         long tickQuoteUnits,
         int makerFeeBps,
         int takerFeeBps,
+        MatchingPolicy matchingPolicy,
         Phase phase,
         long marketPrice,
-        long lastPrice) {}
+        long lastPrice) {
+
+    /** Collects the components by name. */
+    public static final class Builder {
+        public int id;
+        public String symbol = "";
+        public int base;
+        public int quote;
+        public long lotBaseUnits;
+        public long tickQuoteUnits;
+        public int makerFeeBps;
+        public int takerFeeBps;
+        public MatchingPolicy matchingPolicy = MatchingPolicy.PRICE_TIME;
+        public Phase phase = Phase.CLOSED;
+        public long marketPrice;
+        public long lastPrice;
+
+        /** Returns the instrument. */
+        public ExchangeInstrument build() {
+            return new ExchangeInstrument(
+                    id,
+                    symbol,
+                    base,
+                    quote,
+                    lotBaseUnits,
+                    tickQuoteUnits,
+                    makerFeeBps,
+                    takerFeeBps,
+                    matchingPolicy,
+                    phase,
+                    marketPrice,
+                    lastPrice);
+        }
+    }
+}

@@ -51,4 +51,45 @@ public record ExchangeOrder(
     public boolean waits() {
         return type == OrderType.STOP || type == OrderType.STOP_LIMIT;
     }
+
+    /** Collects the components by name. */
+    public static final class Builder {
+        public long id;
+        public String clientOrderId = "";
+        public int account;
+        public int instrument;
+        public Side side = Side.BUY;
+        public OrderType type = OrderType.LIMIT;
+        public TimeInForce timeInForce = TimeInForce.GTC;
+        public long price;
+        public long stopPrice;
+        public long displayQuantity;
+        public long displayed;
+        public long hidden;
+        public long filled;
+        public long held;
+        public boolean postOnly;
+        public OrderOptions options = OrderOptions.NONE;
+
+        /** Returns the order. */
+        public ExchangeOrder build() {
+            return new ExchangeOrder(
+                    id,
+                    clientOrderId,
+                    account,
+                    instrument,
+                    side,
+                    type,
+                    timeInForce,
+                    price,
+                    stopPrice,
+                    displayQuantity,
+                    displayed,
+                    hidden,
+                    filled,
+                    held,
+                    postOnly,
+                    options);
+        }
+    }
 }

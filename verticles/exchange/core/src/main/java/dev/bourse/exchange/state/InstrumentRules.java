@@ -22,4 +22,32 @@ public record InstrumentRules(
         long maxOrderValue,
         long maxPosition,
         long maxDayVolume,
-        boolean delisted) {}
+        boolean delisted) {
+
+    /** Collects the components by name. */
+    public static final class Builder {
+        public int instrument;
+        public int bandBps;
+        public int collarBps;
+        public long referencePrice;
+        public long maxOrderQuantity;
+        public long maxOrderValue;
+        public long maxPosition;
+        public long maxDayVolume;
+        public boolean delisted;
+
+        /** Returns the rules. */
+        public InstrumentRules build() {
+            return new InstrumentRules(
+                    instrument,
+                    bandBps,
+                    collarBps,
+                    referencePrice,
+                    maxOrderQuantity,
+                    maxOrderValue,
+                    maxPosition,
+                    maxDayVolume,
+                    delisted);
+        }
+    }
+}

@@ -23,6 +23,7 @@ import dev.bourse.exchange.protocol.KillSwitchSetDecoder;
 import dev.bourse.exchange.protocol.KycChangedDecoder;
 import dev.bourse.exchange.protocol.MarketHaltSetDecoder;
 import dev.bourse.exchange.protocol.MarketTransitionDecoder;
+import dev.bourse.exchange.protocol.MatchingPolicySetDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
@@ -70,6 +71,7 @@ public final class OutputDecoder {
     private final InstrumentAddedDecoder instrumentAdded = new InstrumentAddedDecoder();
     private final InstrumentLimitsSetDecoder instrumentLimitsSet = new InstrumentLimitsSetDecoder();
     private final FeesSetDecoder feesSet = new FeesSetDecoder();
+    private final MatchingPolicySetDecoder matchingPolicySet = new MatchingPolicySetDecoder();
     private final PriceBandsSetDecoder priceBandsSet = new PriceBandsSetDecoder();
     private final PhaseChangedDecoder phaseChanged = new PhaseChangedDecoder();
     private final AuctionUncrossedDecoder auctionUncrossed = new AuctionUncrossedDecoder();
@@ -168,6 +170,8 @@ public final class OutputDecoder {
             case InstrumentLimitsSetDecoder.TEMPLATE_ID ->
                 listener.onInstrumentLimitsSet(instrumentLimitsSet.wrapAndApplyHeader(buffer, offset, header));
             case FeesSetDecoder.TEMPLATE_ID -> listener.onFeesSet(feesSet.wrapAndApplyHeader(buffer, offset, header));
+            case MatchingPolicySetDecoder.TEMPLATE_ID ->
+                listener.onMatchingPolicySet(matchingPolicySet.wrapAndApplyHeader(buffer, offset, header));
             case PriceBandsSetDecoder.TEMPLATE_ID ->
                 listener.onPriceBandsSet(priceBandsSet.wrapAndApplyHeader(buffer, offset, header));
             case PhaseChangedDecoder.TEMPLATE_ID ->

@@ -23,6 +23,7 @@ import dev.bourse.exchange.protocol.KillSwitchSetDecoder;
 import dev.bourse.exchange.protocol.KycChangedDecoder;
 import dev.bourse.exchange.protocol.MarketHaltSetDecoder;
 import dev.bourse.exchange.protocol.MarketTransitionDecoder;
+import dev.bourse.exchange.protocol.MatchingPolicySetDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
 import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
@@ -123,6 +124,9 @@ public interface OutputListener {
 
     /** The fees of an instrument were set. */
     default void onFeesSet(FeesSetDecoder event) {}
+
+    /** The matching policy of an instrument was set. */
+    default void onMatchingPolicySet(MatchingPolicySetDecoder event) {}
 
     /**
      * The price collar, price band or reference price of an instrument changed. The cause is a command, the first

@@ -4,6 +4,7 @@ import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.DayOverride;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.PlaceOrderEncoder;
@@ -171,7 +172,11 @@ final class RandomCommands {
                 writer.market()
                         .setInstrumentLimits(
                                 correlationId, instrument(), some(70), some(20_000), some(50_000), some(900));
-            case 11 -> writer.market().setFees(correlationId, instrument(), random.nextInt(40), random.nextInt(60));
+            case 11 ->
+                random.nextBoolean()
+                        ? writer.market().setMatchingPolicy(correlationId, instrument(), MatchingPolicy.get((short)
+                                random.nextInt(3)))
+                        : writer.market().setFees(correlationId, instrument(), random.nextInt(40), random.nextInt(60));
             case 12 -> schedule();
             case 13 ->
                 writer.market()

@@ -3,7 +3,9 @@ package dev.bourse.exchange.matching;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,7 @@ final class NaiveBook {
 
     final MatchListener listener;
     Phase phase = Phase.CONTINUOUS;
+    MatchingPolicy policy = MatchingPolicy.PRICE_TIME;
     long now = Long.MIN_VALUE;
 
     @Nullable
@@ -179,6 +182,7 @@ final class NaiveBook {
         buys.forEach(each -> copy.buys.add(each.copy()));
         sells.forEach(each -> copy.sells.add(each.copy()));
         copy.guard.copy(guard);
+        copy.policy = policy;
         copy.sweep(order);
         return copy;
     }
@@ -250,22 +254,24 @@ final class NaiveBook {
                 guard.interrupt(maker.price);
                 return;
             }
-            if (taker.selfTrade != SelfTradePrevention.NONE && taker.account == maker.account) {
+            List<NaiveOrder> own = NaiveRound.met(policy, makers).stream()
+                    .filter(order -> order.account == taker.account)
+                    .toList();
+            if (taker.selfTrade != SelfTradePrevention.NONE && !own.isEmpty()) {
                 if (taker.selfTrade != SelfTradePrevention.CANCEL_INCOMING) {
-                    cancelLinked(maker, CancelReason.SELF_TRADE);
+                    own.forEach(order -> cancelLinked(order, CancelReason.SELF_TRADE));
                 }
                 if (taker.selfTrade != SelfTradePrevention.CANCEL_RESTING) {
                     stopped = CancelReason.SELF_TRADE;
                     return;
                 }
             } else {
-                trade(taker, maker);
+                NaiveRound.shares(policy, makers, taker.displayed).forEach((order, lots) -> trade(taker, order, lots));
             }
         }
     }
 
-    private void trade(NaiveOrder taker, NaiveOrder maker) {
-        long fill = Math.min(taker.displayed, maker.displayed);
+    private void trade(NaiveOrder taker, NaiveOrder maker, long fill) {
         taker.displayed -= fill;
         maker.displayed -= fill;
         taker.filled += fill;
@@ -323,13 +329,19 @@ final class NaiveBook {
             return;
         }
         long price = clearing[0];
-        while (!buys.isEmpty()
-                && !sells.isEmpty()
-                && buys.getFirst().price >= price
-                && sells.getFirst().price <= price) {
-            NaiveOrder buy = buys.getFirst();
-            NaiveOrder sell = sells.getFirst();
-            long fill = Math.min(buy.displayed, sell.displayed);
+        SequencedMap<NaiveOrder, Long> buyers = new LinkedHashMap<>();
+        SequencedMap<NaiveOrder, Long> sellers = new LinkedHashMap<>();
+        long left = clearing[1];
+        while (left > 0) {
+            buyers = buyers.isEmpty() ? NaiveRound.shares(policy, buys, left) : buyers;
+            sellers = sellers.isEmpty() ? NaiveRound.shares(policy, sells, left) : sellers;
+            NaiveOrder buy = buyers.firstEntry().getKey();
+            NaiveOrder sell = sellers.firstEntry().getKey();
+            long fill = Math.min(
+                    buyers.firstEntry().getValue(), sellers.firstEntry().getValue());
+            buyers.computeIfPresent(buy, (order, lots) -> lots == fill ? null : lots - fill);
+            sellers.computeIfPresent(sell, (order, lots) -> lots == fill ? null : lots - fill);
+            left -= fill;
             buy.displayed -= fill;
             sell.displayed -= fill;
             buy.filled += fill;

@@ -6,16 +6,19 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("C6: no garbage on the hot path")
 class OrderBookAllocationTest {
     private static final int COMMANDS = 200_000;
 
-    @Test
+    @ParameterizedTest
+    @EnumSource
     @DisplayName("once its arrays have grown, the book allocates nothing for any kind of order")
-    void noAllocationInSteadyState() {
+    void noAllocationInSteadyState(MatchingPolicy policy) {
         OrderBook book = new OrderBook(0, new OrderStore(4_096), new NoOpListener());
+        book.setPolicy(policy);
         OrderRequest request = new OrderRequest();
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         trade(book, request, COMMANDS);

@@ -30,4 +30,23 @@ class OrderBookPropertyTest {
     void extremePricesEqualNaiveModel(@ForAll long seed) {
         new RandomTrading(seed, -Long.MAX_VALUE, Long.MAX_VALUE / 23 * 2).run(COMMANDS);
     }
+
+    @Property(tries = 6, shrinking = ShrinkingMode.OFF)
+    @Label("each matching policy gives what the naive model gives, also if it changes while orders rest")
+    void policiesEqualNaiveModel(@ForAll long seed) {
+        runPolicies(new RandomTrading(seed, 90, 1).crowded(1));
+    }
+
+    @Property(tries = 3, shrinking = ShrinkingMode.OFF)
+    @Label("shares are exact up to the largest quantity, whose products do not fit into a long")
+    void largestQuantitiesEqualNaiveModel(@ForAll long seed) {
+        runPolicies(new RandomTrading(seed, 90, 1).crowded(OrderRequest.MAX_QUANTITY / 16));
+    }
+
+    private static void runPolicies(RandomTrading trading) {
+        for (int turn = 1; turn <= 20; turn++) {
+            trading.setPolicy(MatchingPolicy.of(turn % MatchingPolicy.values().length));
+            trading.run(COMMANDS / 20);
+        }
+    }
 }

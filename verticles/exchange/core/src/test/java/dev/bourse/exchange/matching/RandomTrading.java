@@ -30,6 +30,8 @@ final class RandomTrading {
     private final long[] quantities = new long[IDS];
     private final int[] counts = new int[IDS];
     private long time;
+    private int priceCount = PRICES;
+    private long lotsPerUnit = 1;
 
     /**
      * Creates random trading at {@value #PRICES} prices, which start at the lowest price and have the distance of a
@@ -39,6 +41,20 @@ final class RandomTrading {
         this.random = new SplittableRandom(seed);
         this.lowestPrice = lowestPrice;
         this.priceStep = priceStep;
+    }
+
+    /** Uses only three prices, so that many orders share each, and multiplies all quantities. */
+    RandomTrading crowded(long factor) {
+        priceCount = 3;
+        lotsPerUnit = factor;
+        return this;
+    }
+
+    /** Changes the policy of both books, which keep their orders. */
+    void setPolicy(MatchingPolicy policy) {
+        book.setPolicy(policy);
+        naive.policy = policy;
+        record("policy " + policy);
     }
 
     /** Runs a number of commands. Throws an error if the books differ. */
@@ -163,8 +179,8 @@ final class RandomTrading {
         int kind = random.nextInt(20);
         request.type = kind < 14 ? OrderType.LIMIT : OrderType.of(random.nextInt(4));
         request.stopPrice = price();
-        request.displayQuantity = random.nextInt(5) == 0 ? random.nextInt(8) - 1 : 0;
-        request.minimumQuantity = random.nextInt(10) == 0 ? random.nextInt(12) - 1 : 0;
+        request.displayQuantity = random.nextInt(5) == 0 ? (random.nextInt(8) - 1) * lotsPerUnit : 0;
+        request.minimumQuantity = random.nextInt(10) == 0 ? (random.nextInt(12) - 1) * lotsPerUnit : 0;
         request.expiry = this.time + random.nextInt(60) - 5;
         request.postOnly = random.nextInt(10) == 0;
         request.selfTradePrevention = SelfTradePrevention.of(random.nextInt(2) * random.nextInt(4));
@@ -197,11 +213,11 @@ final class RandomTrading {
     }
 
     private long price() {
-        return lowestPrice + priceStep * random.nextInt(PRICES);
+        return lowestPrice + priceStep * random.nextInt(priceCount);
     }
 
     private long quantity() {
-        return random.nextInt(21);
+        return random.nextInt(21) * lotsPerUnit;
     }
 
     private OrderBook restored() {

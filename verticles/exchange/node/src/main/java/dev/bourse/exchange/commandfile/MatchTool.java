@@ -1,5 +1,6 @@
 package dev.bourse.exchange.commandfile;
 
+import dev.bourse.exchange.matching.MatchingPolicy;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderStore;
 import java.io.BufferedWriter;
@@ -15,10 +16,12 @@ import java.util.concurrent.Callable;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code match FILE}: applies a command file to an empty order book and writes the results. */
 @Command(
@@ -43,8 +46,30 @@ public final class MatchTool implements Callable<Integer> {
             description = "Write the book's figures after each 100,000 commands.")
     private @Nullable Path checkpointsFile;
 
+    @Option(
+            names = "--policy",
+            paramLabel = "POLICY",
+            converter = PolicyName.class,
+            description = "price-time (default), pro-rata or price-size-time.")
+    private MatchingPolicy policy = MatchingPolicy.PRICE_TIME;
+
     @Spec
     private @Nullable CommandSpec spec;
+
+    /** Reads a policy by its name in the API. */
+    static final class PolicyName implements ITypeConverter<MatchingPolicy> {
+        @Override
+        public MatchingPolicy convert(String name) {
+            return switch (name) {
+                case "price-time" -> MatchingPolicy.PRICE_TIME;
+                case "pro-rata" -> MatchingPolicy.PRO_RATA;
+                case "price-size-time" -> MatchingPolicy.PRICE_SIZE_TIME;
+                default ->
+                    throw new TypeConversionException(
+                            "'" + name + "', allowed are price-time, pro-rata and price-size-time");
+            };
+        }
+    }
 
     /** Runs the file. Returns 0, or 1 after an error message of one line. */
     @Override
@@ -71,6 +96,7 @@ public final class MatchTool implements Callable<Integer> {
                 Writer bookOut = writer(bookFile)) {
             TradeLog trades = new TradeLog(tradesOut);
             OrderBook book = new OrderBook(0, new OrderStore(1 << 12), trades);
+            book.setPolicy(policy);
             BookCheckpoints checkpoints = new BookCheckpoints(book, trades, checkpointsOut);
             CommandRunner runner = new CommandRunner(book);
             FileCommand command = new FileCommand();

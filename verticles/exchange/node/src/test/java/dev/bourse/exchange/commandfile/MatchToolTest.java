@@ -67,6 +67,23 @@ class MatchToolTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"price-time, 10 30 5", "pro-rata, 5 13 27", "price-size-time, 45"})
+    void matchesTheDocumentedExampleByEachPolicy(String policy, String sizes) throws IOException {
+        Path trades = folder.resolve("trades.csv");
+
+        run("match", "../../../docs/examples/one-price.csv", "--policy", policy, "--trades", trades.toString());
+
+        assertThat(Files.readAllLines(trades).stream().skip(1).map(line -> line.split(",")[6]))
+                .containsExactly(sizes.split(" "));
+    }
+
+    @Test
+    void anUnknownPolicyIsRefusedWithTheAllowedOnes() {
+        assertThat(run("match", "orders.csv", "--policy", "fifo")).isEqualTo(2);
+        assertThat(err.toString()).contains("'fifo', allowed are price-time, pro-rata and price-size-time");
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
