@@ -100,6 +100,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
                         "unix_socket_directories=",
                         "max_connections=100",
                         "shared_buffers=64MB",
+                        "wal_buffers=8MB",
                         "fsync=on",
                         "synchronous_commit=on")
                 .forEach(option -> command.addAll(List.of("-c", option)));

@@ -39,9 +39,14 @@ public final class Rows {
 
     /** One array for each column. */
     public List<Object> arrays() {
+        return arrays(0, size());
+    }
+
+    /** One array for each column, with the rows from {@code from} to before {@code to}. */
+    public List<Object> arrays(int from, int to) {
         List<Object> arrays = new ArrayList<>();
         for (int column = 0; column < types.size(); column++) {
-            List<Object> values = columns.get(column);
+            List<Object> values = columns.get(column).subList(from, to);
             arrays.add(values.toArray((Object[]) Array.newInstance(types.get(column), values.size())));
         }
         return arrays;

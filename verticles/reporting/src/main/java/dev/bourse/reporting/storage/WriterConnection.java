@@ -23,6 +23,8 @@ final class WriterConnection {
     private static final int DAYS_AHEAD = 7;
     /** Days whose ledger is kept in single entries, so that balances of the last days can be computed. */
     private static final int DAYS_OF_ENTRIES = 7;
+    /** The server works on one statement while the next is encoded, and has its arrays in the processor's cache. */
+    private static final int STATEMENT_ROWS = 1_000;
 
     private final SqlConnection connection;
     private final Set<Long> days = new HashSet<>();
@@ -110,7 +112,7 @@ final class WriterConnection {
         add(sent, Statements.ADD_ASSETS, batch.assets());
         add(sent, Statements.ADD_INSTRUMENTS, batch.instruments());
         batch.statedBalances().ifPresent(balances -> {
-            Tuple stated = tuple(balances).addLong(batch.time()).addLong(batch.before() + 1);
+            Tuple stated = Tuple.wrap(balances.arrays()).addLong(batch.time()).addLong(batch.before() + 1);
             sent.add(connection.preparedQuery(Statements.ADJUST_BALANCES).execute(stated));
             sent.add(connection
                     .preparedQuery(Statements.ADD_GAP)
@@ -126,8 +128,9 @@ final class WriterConnection {
     }
 
     private void add(List<Future<?>> sent, String statement, Rows rows) {
-        if (rows.size() > 0) {
-            sent.add(connection.preparedQuery(statement).execute(tuple(rows)));
+        for (int from = 0; from < rows.size(); from += STATEMENT_ROWS) {
+            Tuple part = Tuple.wrap(rows.arrays(from, Math.min(rows.size(), from + STATEMENT_ROWS)));
+            sent.add(connection.preparedQuery(statement).execute(part));
         }
     }
 
@@ -137,10 +140,6 @@ final class WriterConnection {
 
     private static Future<Void> rollback(Transaction transaction, Throwable failure) {
         return transaction.rollback().transform(ended -> Future.failedFuture(failure));
-    }
-
-    private static Tuple tuple(Rows rows) {
-        return Tuple.wrap(rows.arrays());
     }
 
     private static <T> List<T> list(RowSet<Row> rows, java.util.function.Function<Row, T> reading) {
