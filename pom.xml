@@ -238,8 +238,9 @@
                       <exclude>META-INF/*.DSA</exclude>
                       <exclude>META-INF/*.RSA</exclude>
                       <exclude>META-INF/INDEX.LIST</exclude>
-                      <!-- 105 MB of debugging symbols, and of libraries for a system on which Bourse does not run. -->
-                      <exclude>**/*.dSYM/**</exclude>
+                      <!-- 210 MB of libraries for other systems than Linux. -->
+                      <exclude>ai/onnxruntime/native/osx-*/**</exclude>
+                      <exclude>*.so_macos_*</exclude>
                       <exclude>**/*.dll</exclude>
                       <exclude>*.so_windows_*</exclude>
                       <exclude>module-info.class</exclude>

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 /** Each rule finds the test class that violates it, and no other test class. */
 class ArchitectureRulesTest {
     private static final String ROOT = "dev.bourse.checks.violation";
-    private static final JavaClasses CLASSES = new ClassFileImporter().importPackages(ROOT);
+    private static final JavaClasses CLASSES =
+            new ClassFileImporter().importUrl(ArchitectureRulesTest.class.getResource("/" + ROOT.replace('.', '/')));
 
     private final ArchitectureRules rules = new ArchitectureRules(ROOT, ArchitectureRulesTest::isWiring, Set.of());
 
