@@ -17,6 +17,7 @@ import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationState;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.flywaydb.core.api.exception.FlywayValidateException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,12 +97,18 @@ public record Database(Vertx vertx, DatabaseOptions options, Pool pool) {
                 .schemas(schema)
                 .defaultSchema(schema)
                 .locations("classpath:database/" + schema)
+                // By default, Flyway ignores the changes of newer programs.
+                .ignoreMigrationPatterns(new String[0])
                 .connectRetries(0);
         Flyway flyway = configuration.load();
-        refuseNewer(flyway);
-        int changes = flyway.migrate().migrationsExecuted;
-        if (changes > 0) {
-            LOG.info("applied {} changes to the schema {} of {}", changes, schema, options.address());
+        try {
+            int changes = flyway.migrate().migrationsExecuted;
+            if (changes > 0) {
+                LOG.info("applied {} changes to the schema {} of {}", changes, schema, options.address());
+            }
+        } catch (FlywayValidateException different) {
+            refuseNewer(flyway);
+            throw different;
         }
     }
 

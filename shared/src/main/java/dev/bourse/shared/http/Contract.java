@@ -30,6 +30,9 @@ public final class Contract {
     private static final String ALL = "/api/openapi.yaml";
     private static final String JSON = "application/json";
 
+    /** The groups of a process share it, because YAML is slow to read. */
+    private static @Nullable JsonObject parsed;
+
     private final JsonObject document;
     private final Map<String, Operation> operations = new LinkedHashMap<>();
     private final Map<String, Schema> messages = new LinkedHashMap<>();
@@ -80,17 +83,22 @@ public final class Contract {
         return readAll(vertx).map(all -> of(all, group));
     }
 
-    /** Reads the contract of all groups as JSON. */
+    /** Reads the contract of all groups as JSON. Callers must not change it. */
     public static Future<JsonObject> readAll(Vertx vertx) {
-        return vertx.executeBlocking(() -> {
+        return vertx.executeBlocking(Contract::parse, false);
+    }
+
+    private static synchronized JsonObject parse() throws IOException {
+        if (parsed == null) {
             try (InputStream in = Contract.class.getResourceAsStream(ALL)) {
                 if (in == null) {
                     throw new IOException(ALL + " is missing from the class path");
                 }
                 Map<String, Object> fields = new Yaml(new SafeConstructor(new LoaderOptions())).load(in);
-                return new JsonObject(new JsonObject(fields).encode());
+                parsed = new JsonObject(new JsonObject(fields).encode());
             }
-        });
+        }
+        return parsed;
     }
 
     /** The part of the contract whose calls and messages a group answers. */

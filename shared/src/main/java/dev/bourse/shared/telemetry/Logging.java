@@ -8,6 +8,7 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.joran.spi.ConsoleTarget;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy;
 import ch.qos.logback.core.util.FileSize;
@@ -34,11 +35,7 @@ public final class Logging {
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         set(options.levels());
         if (options.console()) {
-            ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
-            console.setContext(context);
-            console.setEncoder(encoder(context, options.format()));
-            console.start();
-            root.addAppender(console);
+            root.addAppender(console(context, options.format(), ConsoleTarget.SystemOut));
         }
         options.file().ifPresent(file -> root.addAppender(rolling(context, options, file.toString())));
     }
@@ -78,6 +75,16 @@ public final class Logging {
         context.getLogger("io.micrometer.core.instrument.MeterRegistry").setLevel(Level.ERROR);
         context.getLogger("com.hazelcast.cp.CPSubsystem").setLevel(Level.ERROR);
         context.getLogger("com.hazelcast.instance.impl.Node").setLevel(Level.ERROR);
+    }
+
+    static ConsoleAppender<ILoggingEvent> console(
+            LoggerContext context, LoggingOptions.Format format, ConsoleTarget target) {
+        ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
+        console.setContext(context);
+        console.setTarget(target.getName());
+        console.setEncoder(encoder(context, format));
+        console.start();
+        return console;
     }
 
     private static RollingFileAppender<ILoggingEvent> rolling(

@@ -225,6 +225,10 @@ public final class TradingGroup implements Group {
         settings.provide(
                 "log.folder", ExchangeGroup.folder(settings).resolve("analysis").toString());
         settings.provide("state.bars", "1s:600");
+        if (!settings.flag("cluster.join", false)) {
+            // No other process takes a share, and each partition has a log to replay at the start.
+            settings.provide("cluster.partitions", "8");
+        }
         analysed = true;
         return feed;
     }
