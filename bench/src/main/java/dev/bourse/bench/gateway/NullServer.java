@@ -1,6 +1,6 @@
 package dev.bourse.bench.gateway;
 
-import dev.bourse.gateway.rest.RestApi;
+import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.shared.http.Contract;
 import dev.bourse.shared.http.ContractRouter;
 import dev.bourse.shared.http.Reply;
@@ -35,7 +35,7 @@ final class NullServer {
     static Future<Integer> start(Vertx vertx, boolean validated) {
         Router router = Router.router(vertx);
         router.route().handler(BodyHandler.create(false).setBodyLimit(MAX_BODY));
-        return Contract.read(vertx, RestApi.GROUP)
+        return Contract.read(vertx, GatewayApi.GROUP)
                 .compose(contract -> {
                     router.route().subRouter(ContractRouter.create(vertx, contract, (operation, context) -> {
                         if (validated) {

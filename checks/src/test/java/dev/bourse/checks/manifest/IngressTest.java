@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.web.chat.ChatService;
 import dev.bourse.web.proxy.Upstream;
-import dev.bourse.web.rest.RestApi;
+import dev.bourse.web.rest.AnalysisApi;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -19,7 +19,7 @@ class IngressTest {
     void theIngressRoutesByTheSamePrefixesAsWeb(String overlay) {
         assumeTrue(Manifests.canRender(), "kubectl is not installed: overlays are not rendered");
         Map<String, String> expected = new TreeMap<>(
-                Map.of("/", "bourse-web", RestApi.PREFIX, "bourse-web", ChatService.PREFIX, "bourse-web"));
+                Map.of("/", "bourse-web", AnalysisApi.PREFIX, "bourse-web", ChatService.PREFIX, "bourse-web"));
         for (Upstream upstream : Upstream.values()) {
             expected.put(upstream.prefix(), "bourse-" + upstream.group());
         }

@@ -1,7 +1,7 @@
 package dev.bourse.analytics;
 
 import dev.bourse.analytics.replica.Replica;
-import dev.bourse.analytics.rest.RestApi;
+import dev.bourse.analytics.rest.AnalyticsApi;
 import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.follow.ModelHost;
 import dev.bourse.exchange.follow.ModelSnapshots;
@@ -60,7 +60,7 @@ public final class AnalyticsGroup extends ServiceGroup {
                         node.clock(),
                         options.address(),
                         options.sessions(),
-                        sessions -> new RestApi(vertx, replica, sessions, node.clock()).router())
+                        sessions -> new AnalyticsApi(vertx, replica, sessions, node.clock()).router())
                 .onSuccess(listening -> {
                     closeOnStop(node, replica);
                     replica.start();

@@ -2,7 +2,7 @@ package dev.bourse.analytics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.analytics.rest.RestApi;
+import dev.bourse.analytics.rest.AnalyticsApi;
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.NumberedOutputConsumer;
@@ -150,7 +150,7 @@ class AnalyticsIT {
 
     private static JsonObject valid(String operation, Answer answer) {
         assertThat(answer.status).as(answer.body.toString()).isEqualTo(200);
-        TestNode.await(OpenApiLibrary.check(CLIENT, RestApi.GROUP, operation, answer.body));
+        TestNode.await(OpenApiLibrary.check(CLIENT, AnalyticsApi.GROUP, operation, answer.body));
         return answer.json();
     }
 
@@ -211,7 +211,7 @@ class AnalyticsIT {
     @DisplayName("no call of the contract ignores unknown or empty parameters")
     void unknownAndEmptyParameters() throws Exception {
         JsonObject document =
-                TestNode.await(Contract.read(CLIENT, RestApi.GROUP)).document();
+                TestNode.await(Contract.read(CLIENT, AnalyticsApi.GROUP)).document();
         assertThat(ContractCalls.unexpectedErrors(
                         document, target -> get(target, token(Role.AUDITOR)).json()))
                 .isEmpty();
@@ -219,7 +219,7 @@ class AnalyticsIT {
 
     private static List<ContractCalls.Made> calls() {
         return TestNode.await(
-                Contract.read(CLIENT, RestApi.GROUP).map(contract -> ContractCalls.all(contract.document())));
+                Contract.read(CLIENT, AnalyticsApi.GROUP).map(contract -> ContractCalls.all(contract.document())));
     }
 
     @Test

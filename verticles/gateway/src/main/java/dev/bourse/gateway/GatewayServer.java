@@ -7,8 +7,8 @@ import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;
 import dev.bourse.gateway.rest.Authentication;
 import dev.bourse.gateway.rest.ConnectionGuard;
+import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.gateway.rest.RateLimiter;
-import dev.bourse.gateway.rest.RestApi;
 import dev.bourse.gateway.service.AccountAccess;
 import dev.bourse.gateway.service.CalendarCalls;
 import dev.bourse.gateway.service.Calls;
@@ -136,7 +136,7 @@ public final class GatewayServer extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        return Contract.read(vertx, RestApi.GROUP).compose(this::start);
+        return Contract.read(vertx, GatewayApi.GROUP).compose(this::start);
     }
 
     private Future<?> start(Contract contract) {
@@ -167,10 +167,10 @@ public final class GatewayServer extends VerticleBase {
         Duration loginTimeout = options.identity().loginTimeout();
         Sockets sockets = new Sockets(calls, service, events, authentication, rateLimiter, clock, loginTimeout);
         SocketServer<Client> socketServer =
-                new SocketServer<>(RestApi.GROUP, contract, options.sockets(), clock, telemetry, sockets);
+                new SocketServer<>(GatewayApi.GROUP, contract, options.sockets(), clock, telemetry, sockets);
         AllowedOrigins origins = new AllowedOrigins(network::origins);
-        RestApi rest =
-                new RestApi(calls, authentication, rateLimiter, guard, origins, clock, network.sizes(), telemetry);
+        GatewayApi rest =
+                new GatewayApi(calls, authentication, rateLimiter, guard, origins, clock, network.sizes(), telemetry);
         Router router = Router.router(vertx);
         follow(service);
         vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> {

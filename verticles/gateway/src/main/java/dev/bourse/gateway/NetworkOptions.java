@@ -1,8 +1,8 @@
 package dev.bourse.gateway;
 
 import dev.bourse.gateway.rest.ConnectionGuard;
+import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.gateway.rest.RateLimiter;
-import dev.bourse.gateway.rest.RestApi;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.http.Networks;
 import dev.bourse.shared.http.Origin;
@@ -25,7 +25,7 @@ public record NetworkOptions(
         ConnectionGuard.Limits connections,
         RateLimiter.Limits rates,
         List<Origin> origins,
-        RestApi.Sizes sizes,
+        GatewayApi.Sizes sizes,
         int maxHeader) {
 
     public NetworkOptions {
@@ -45,7 +45,7 @@ public record NetworkOptions(
                         settings.duration("gateway.request-timeout", "15s", "100ms", "10m")),
                 rates(settings),
                 Origin.list(settings, "gateway.allowed-origins"),
-                new RestApi.Sizes(
+                new GatewayApi.Sizes(
                         settings.integer("gateway.max-body", 16_384, 256, 1_048_576),
                         settings.integer("gateway.max-document", 2_000_000, 1_000, 10_000_000)),
                 settings.integer("gateway.max-header", 8_192, 1_024, 65_536));

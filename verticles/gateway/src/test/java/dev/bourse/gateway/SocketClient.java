@@ -1,6 +1,6 @@
 package dev.bourse.gateway;
 
-import dev.bourse.gateway.rest.RestApi;
+import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.shared.http.ContractCalls;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.json.JsonObject;
@@ -20,7 +20,7 @@ final class SocketClient implements AutoCloseable {
 
     SocketClient(TestGateway gateway) throws Exception {
         socket = gateway.sockets
-                .connect(gateway.port(), "127.0.0.1", RestApi.SOCKETS)
+                .connect(gateway.port(), "127.0.0.1", GatewayApi.SOCKETS)
                 .await(60, TimeUnit.SECONDS);
         socket.closeHandler(ended -> closed.complete(socket.closeStatusCode() + " " + socket.closeReason()));
         socket.textMessageHandler(text -> received.add(new JsonObject(text)));

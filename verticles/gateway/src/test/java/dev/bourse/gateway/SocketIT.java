@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.gateway.TestGateway.Answer;
 import dev.bourse.gateway.TestGateway.ApiKey;
-import dev.bourse.gateway.rest.RestApi;
+import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.shared.http.OpenApiLibrary;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -101,7 +101,7 @@ class SocketIT {
     private static List<String> byRest(long after) throws Exception {
         Answer answer = expect(200, gateway.call("GET", "/v1/events?after=" + after, ann, null));
         Vertx vertx = Vertx.vertx();
-        OpenApiLibrary.check(vertx, RestApi.GROUP, "events", answer.body()).await(60, TimeUnit.SECONDS);
+        OpenApiLibrary.check(vertx, GatewayApi.GROUP, "events", answer.body()).await(60, TimeUnit.SECONDS);
         vertx.close().await(60, TimeUnit.SECONDS);
         return answer.json().getJsonArray("events").stream()
                 .map(JsonObject.class::cast)

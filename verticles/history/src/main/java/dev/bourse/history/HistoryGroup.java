@@ -64,7 +64,7 @@ public final class HistoryGroup extends ServiceGroup {
         TradeCandleQueries tradeCandles =
                 new TradeCandleQueries(node, database, options.query(), calendar, recorders::tradesUntil);
 
-        SignalQueries signals = new SignalQueries(node, database, options.query());
+        RecordedSignalQueries signals = new RecordedSignalQueries(node, database, options.query());
         onStop(() -> Future.join(recorders.stop(), maintenance.stop()));
         onStop(() -> Future.join(candles.close(), tradeCandles.close(), signals.close()));
         QueryProcess ofUsers = new QueryProcess(history);

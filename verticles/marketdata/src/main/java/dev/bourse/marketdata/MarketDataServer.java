@@ -4,9 +4,9 @@ import dev.bourse.marketdata.publish.LatestSnapshots;
 import dev.bourse.marketdata.publish.TradeBatch;
 import dev.bourse.marketdata.reader.MarketReader;
 import dev.bourse.marketdata.rest.Entitlements;
-import dev.bourse.marketdata.rest.HistoryQueries;
 import dev.bourse.marketdata.rest.InstrumentLookup;
-import dev.bourse.marketdata.rest.RestApi;
+import dev.bourse.marketdata.rest.MarketDataApi;
+import dev.bourse.marketdata.rest.MarketQueries;
 import dev.bourse.marketdata.socket.StreamEndpoint;
 import dev.bourse.marketdata.stream.ClientSessions;
 import dev.bourse.shared.access.SessionReader;
@@ -39,7 +39,7 @@ final class MarketDataServer {
     private final Vertx vertx;
     private final Context eventLoop;
     private final Market market;
-    private final HistoryQueries history;
+    private final MarketQueries history;
     private final Telemetry telemetry;
     private final InstrumentLookup lookup;
     private final Entitlements entitlements;
@@ -64,7 +64,7 @@ final class MarketDataServer {
         eventLoop = vertx.getOrCreateContext();
         clock = node.clock();
         telemetry = node.telemetry();
-        history = new HistoryQueries(market.reader(), node.vertx().eventBus(), vertx);
+        history = new MarketQueries(market.reader(), node.vertx().eventBus(), vertx);
         lookup = new InstrumentLookup(market.latest());
         entitlements = new Entitlements(
                 options.access().depthKeys(),
@@ -90,13 +90,13 @@ final class MarketDataServer {
     /** Starts to send updates, and returns the routes. */
     Future<Router> start() {
         vertx.setPeriodic(Math.max(1, options.clients().interval().toMillis() / 2), timer -> tick());
-        return Contract.read(vertx, RestApi.GROUP).map(this::router);
+        return Contract.read(vertx, MarketDataApi.GROUP).map(this::router);
     }
 
     private Router router(Contract contract) {
 
         SocketServer<StreamEndpoint.Client> sockets = new SocketServer<>(
-                RestApi.GROUP, contract, options.clients().sockets(), clock, telemetry, streamEndpoint);
+                MarketDataApi.GROUP, contract, options.clients().sockets(), clock, telemetry, streamEndpoint);
         vertx.setPeriodic(CHECK_MILLIS, timer -> sockets.check());
         Router router = Router.router(vertx);
         router.route().handler(this::admit);
@@ -107,7 +107,7 @@ final class MarketDataServer {
                     String authorization = context.request().getHeader(HttpHeaders.AUTHORIZATION);
                     sockets.accept(context.request(), connection -> streamEndpoint.open(connection, authorization));
                 });
-        router.route().subRouter(new RestApi(lookup, history, entitlements).router(vertx, contract));
+        router.route().subRouter(new MarketDataApi(lookup, history, entitlements).router(vertx, contract));
         return router;
     }
 
@@ -119,7 +119,7 @@ final class MarketDataServer {
     /** Charges before the answer is built, so that parallel requests cannot all pass. */
     private void chargeForSize(RoutingContext context) {
         Address client = options.access().proxies().client(context.request());
-        rateLimits.charge(client, RestApi.extraRequests(context), clock.nanos());
+        rateLimits.charge(client, MarketDataApi.extraRequests(context), clock.nanos());
         context.next();
     }
 

@@ -3,7 +3,7 @@ package dev.bourse.marketdata;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.protocol.Phase;
-import dev.bourse.marketdata.rest.RestApi;
+import dev.bourse.marketdata.rest.MarketDataApi;
 import dev.bourse.shared.access.Role;
 import dev.bourse.shared.cluster.TestNode;
 import dev.bourse.shared.config.Settings;
@@ -126,7 +126,8 @@ class MarketDataIT {
     /** The body of a response, which must conform to the contract. */
     private static JsonObject valid(String operation, Answer answer) throws Exception {
         assertThat(answer.status).as(answer.body.toString()).isEqualTo(200);
-        OpenApiLibrary.check(CALLER, RestApi.GROUP, operation, answer.body).await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        OpenApiLibrary.check(CALLER, MarketDataApi.GROUP, operation, answer.body)
+                .await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         return answer.json();
     }
 

@@ -6,7 +6,7 @@ import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.reporting.query.Reconciliation;
 import dev.bourse.reporting.query.Reports;
 import dev.bourse.reporting.rest.AccountSource;
-import dev.bourse.reporting.rest.RestApi;
+import dev.bourse.reporting.rest.ReportingApi;
 import dev.bourse.reporting.storage.ReportWriter;
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.config.Settings;
@@ -77,7 +77,7 @@ public final class ReportingGroup extends ServiceGroup {
         return listen(vertx, node.clock(), options.address(), options.sessions(), sessions -> {
                     Reports reports = new Reports(database.pool(), options.calendar());
                     Reconciliation reconciliation = new Reconciliation(vertx, outputs, reports);
-                    return new RestApi(vertx, reports, reconciliation, sessions, accounts, node.clock()).router();
+                    return new ReportingApi(vertx, reports, reconciliation, sessions, accounts, node.clock()).router();
                 })
                 .onSuccess(listening -> {
                     writer.start(reader::restart);

@@ -2,7 +2,7 @@ package dev.bourse.reporting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.reporting.rest.RestApi;
+import dev.bourse.reporting.rest.ReportingApi;
 import dev.bourse.servers.EmbeddedPostgres;
 import dev.bourse.shared.access.Role;
 import dev.bourse.shared.cluster.Eventually;
@@ -273,7 +273,7 @@ class ReportsIT {
         Map<String, Integer> answered = new TreeMap<>();
         Map<String, Integer> expected = new TreeMap<>();
         JsonObject document =
-                TestNode.await(Contract.read(CLIENT, RestApi.GROUP)).document();
+                TestNode.await(Contract.read(CLIENT, ReportingApi.GROUP)).document();
         for (ContractCalls.Made made : ContractCalls.all(document)) {
             String target = made.target() + (made.operation().equals("taxReport") ? "?account=1" : "");
             for (Role role : Role.values()) {
@@ -283,7 +283,7 @@ class ReportsIT {
                         made + " " + role, made.roles().contains(role.word()) ? 200 : role == Role.PUBLIC ? 401 : 403);
             }
             Buffer answer = get(target, token(Role.AUDITOR)).body;
-            TestNode.await(OpenApiLibrary.check(CLIENT, RestApi.GROUP, made.operation(), answer));
+            TestNode.await(OpenApiLibrary.check(CLIENT, ReportingApi.GROUP, made.operation(), answer));
         }
         assertThat(answered).isEqualTo(expected).hasSizeGreaterThan(20);
     }
@@ -292,7 +292,7 @@ class ReportsIT {
     @DisplayName("no call of the contract ignores unknown or empty parameters")
     void unknownAndEmptyParameters() throws Exception {
         JsonObject document =
-                TestNode.await(Contract.read(CLIENT, RestApi.GROUP)).document();
+                TestNode.await(Contract.read(CLIENT, ReportingApi.GROUP)).document();
         assertThat(ContractCalls.unexpectedErrors(
                         document, target -> get(target, token(Role.AUDITOR)).json()))
                 .isEmpty();

@@ -21,8 +21,8 @@ import dev.bourse.web.observe.OwnerQueries;
 import dev.bourse.web.proxy.ApiProxy;
 import dev.bourse.web.proxy.Upstream;
 import dev.bourse.web.proxy.Upstreams;
+import dev.bourse.web.rest.AnalysisApi;
 import dev.bourse.web.rest.CandleLookup;
-import dev.bourse.web.rest.RestApi;
 import dev.bourse.web.site.SecurityHandler;
 import dev.bourse.web.site.StaticFileHandler;
 import dev.bourse.web.stream.AnalysisStream;
@@ -128,7 +128,8 @@ public final class WebServer extends VerticleBase {
         node.instruments().onChange((change, universe) -> changed.set(universe));
         setInstruments(node.instruments().universe());
         HistoryQueries history = new HistoryQueries(node.vertx(), context);
-        RestApi rest = new RestApi(market, signals, sortedRowsCache, owners, history, news, upstreams::simulation);
+        AnalysisApi rest =
+                new AnalysisApi(market, signals, sortedRowsCache, owners, history, news, upstreams::simulation);
         Bridge bridge = new Bridge(clients, options.sockets(), node.clock(), node.telemetry());
         vertx.setPeriodic(
                 Math.max(1, options.intervals().frame().toMillis() / BrowserClients.TURNS), timer -> update());
@@ -177,7 +178,7 @@ public final class WebServer extends VerticleBase {
         router.route("/eventbus/*")
                 .subRouter(SockJSHandler.create(vertx, sockJs).socketHandler(bridge::accept));
         router.route().subRouter(api);
-        router.route(RestApi.PREFIX + "/*").handler(context -> context.fail(404));
+        router.route(AnalysisApi.PREFIX + "/*").handler(context -> context.fail(404));
         new ApiProxy(vertx, upstreams, options.proxies(), options.sockets().sockets()).mount(router);
         // A route also matches a path with a slash at the end.
         router.get("/docs").handler(context -> {

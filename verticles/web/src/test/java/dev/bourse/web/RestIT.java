@@ -9,7 +9,7 @@ import dev.bourse.shared.http.Contract;
 import dev.bourse.shared.http.ContractCalls;
 import dev.bourse.shared.http.OpenApiLibrary;
 import dev.bourse.shared.http.SmuggledRequests;
-import dev.bourse.web.rest.RestApi;
+import dev.bourse.web.rest.AnalysisApi;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -201,8 +201,9 @@ class RestIT {
 
     @Test
     void everyCallRejectsUnknownMissingAndEmptyParameters() throws Exception {
-        JsonObject document =
-                Contract.read(CALLER, RestApi.GROUP).await(20, TimeUnit.SECONDS).document();
+        JsonObject document = Contract.read(CALLER, AnalysisApi.GROUP)
+                .await(20, TimeUnit.SECONDS)
+                .document();
         assertThat(ContractCalls.unexpectedErrors(
                         document, target -> get(target).json()))
                 .isEmpty();
@@ -352,7 +353,8 @@ class RestIT {
 
     private static JsonObject valid(String operation, Answer answer) throws Exception {
         assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
-        OpenApiLibrary.check(CALLER, RestApi.GROUP, operation, answer.body()).await(20, TimeUnit.SECONDS);
+        OpenApiLibrary.check(CALLER, AnalysisApi.GROUP, operation, answer.body())
+                .await(20, TimeUnit.SECONDS);
         return answer.json();
     }
 

@@ -39,7 +39,7 @@ public final class Replica implements ExchangeModel, OutputListener {
 
     private final OutputDecoder decoder = new OutputDecoder(this);
     final Map<Integer, ReplicaAsset> assets = new LinkedHashMap<>();
-    final Map<Integer, TradedInstrument> instruments = new LinkedHashMap<>();
+    final Map<Integer, ReplicaInstrument> instruments = new LinkedHashMap<>();
     final Int2ObjectHashMap<AccountPosition> accounts = new Int2ObjectHashMap<>();
     final OpenOrderTracker orders = new OpenOrderTracker(this::account);
     long number;
@@ -159,7 +159,7 @@ public final class Replica implements ExchangeModel, OutputListener {
     public void onInstrumentAdded(InstrumentAddedDecoder event) {
         instruments.put(
                 event.instrumentId(),
-                new TradedInstrument(
+                new ReplicaInstrument(
                         event.instrumentId(),
                         event.symbol(),
                         known(assets, event.baseAssetId(), "asset"),
@@ -180,7 +180,7 @@ public final class Replica implements ExchangeModel, OutputListener {
 
     @Override
     public void onDayEnded(DayEndedDecoder event) {
-        instruments.values().forEach(TradedInstrument::endDay);
+        instruments.values().forEach(ReplicaInstrument::endDay);
     }
 
     @Override
@@ -203,7 +203,7 @@ public final class Replica implements ExchangeModel, OutputListener {
     @Override
     public void onExecuted(ExecutedDecoder event) {
         orders.change(event.orderId(), event.remaining());
-        TradedInstrument instrument = instrument(event.instrumentId());
+        ReplicaInstrument instrument = instrument(event.instrumentId());
         AccountPosition account = account(event.accountId());
         boolean buy = event.side() == Side.BUY;
         long base = Math.multiplyExact(event.quantity(), instrument.lotBaseUnits());
@@ -226,7 +226,7 @@ public final class Replica implements ExchangeModel, OutputListener {
         return known;
     }
 
-    private TradedInstrument instrument(int id) {
+    private ReplicaInstrument instrument(int id) {
         return known(instruments, id, "instrument");
     }
 

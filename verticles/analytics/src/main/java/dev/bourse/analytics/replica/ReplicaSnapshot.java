@@ -55,7 +55,7 @@ final class ReplicaSnapshot implements ExchangeStateVisitor {
                     in.getInt("decimals", 0, LONGEST_SYMBOL));
         }
         for (int left = in.getInt("instruments", 0, MAX); left > 0; left--) {
-            TradedInstrument instrument = new TradedInstrument(
+            ReplicaInstrument instrument = new ReplicaInstrument(
                     in.getInt("instrument", 0, MAX),
                     in.getText("symbol", LONGEST_SYMBOL),
                     known(in.getInt("base asset", 0, MAX)),
@@ -85,7 +85,7 @@ final class ReplicaSnapshot implements ExchangeStateVisitor {
 
     @Override
     public void instrument(ExchangeInstrument of) {
-        TradedInstrument instrument = new TradedInstrument(
+        ReplicaInstrument instrument = new ReplicaInstrument(
                 of.id(), of.symbol(), known(of.base()), known(of.quote()), of.lotBaseUnits(), of.tickQuoteUnits());
         instrument.reference(of.marketPrice());
         replica.instruments.put(of.id(), instrument);

@@ -30,12 +30,12 @@ final class RiskRanking {
      * @param valuesBase whether its price values the holdings of its base asset. This is true for the first instrument
      *     of each base asset.
      */
-    private record Traded(TradedInstrument instrument, BigInteger shockBps, boolean valuesBase) {}
+    private record Traded(ReplicaInstrument instrument, BigInteger shockBps, boolean valuesBase) {}
 
-    RiskRanking(Collection<TradedInstrument> instruments, ReplicaAsset quote, long nowMicros) {
+    RiskRanking(Collection<ReplicaInstrument> instruments, ReplicaAsset quote, long nowMicros) {
         this.quote = quote;
         Set<Integer> valued = new HashSet<>();
-        for (TradedInstrument instrument : instruments) {
+        for (ReplicaInstrument instrument : instruments) {
             if (instrument.quote.id() == quote.id()) {
                 BigInteger shock = BigInteger.valueOf(instrument.shockBps(nowMicros));
                 traded.add(new Traded(instrument, shock, valued.add(instrument.base.id())));
@@ -63,7 +63,7 @@ final class RiskRanking {
         BigInteger holdings = BigInteger.ZERO;
         BigInteger openBuys = BigInteger.ZERO;
         for (Traded each : traded) {
-            TradedInstrument instrument = each.instrument();
+            ReplicaInstrument instrument = each.instrument();
             long owned = each.valuesBase() ? account.owns(instrument.base.id()) : 0;
             long lots = account.openBuyLots(instrument.id);
             if (owned != 0 || lots != 0) {

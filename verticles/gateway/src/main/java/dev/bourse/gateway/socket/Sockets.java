@@ -6,8 +6,8 @@ import dev.bourse.gateway.identity.Signatures.Signed;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.rest.Authentication;
+import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.gateway.rest.RateLimiter;
-import dev.bourse.gateway.rest.RestApi;
 import dev.bourse.gateway.service.Calls;
 import dev.bourse.gateway.service.CancelOnDisconnect;
 import dev.bourse.gateway.service.EventCalls;
@@ -134,7 +134,7 @@ public final class Sockets implements SocketServer.Service<Client> {
                     String.valueOf(message.whole("timestamp", 0, Long.MAX_VALUE)),
                     message.text("nonce", 64),
                     message.text("signature", 128));
-            principal = authentication.signed(signed, "GET", RestApi.SOCKETS, client.address(), now);
+            principal = authentication.signed(signed, "GET", GatewayApi.SOCKETS, client.address(), now);
         }
         if (client.principal().role() != Role.PUBLIC
                 && !client.principal().user().equals(principal.user())) {

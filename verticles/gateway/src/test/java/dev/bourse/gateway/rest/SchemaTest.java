@@ -57,8 +57,8 @@ class SchemaTest {
     @BeforeAll
     static void read() throws Exception {
         vertx = Vertx.vertx();
-        contract = Contract.read(vertx, RestApi.GROUP).await(60, TimeUnit.SECONDS);
-        library = OpenApiLibrary.read(vertx, RestApi.GROUP).await(60, TimeUnit.SECONDS);
+        contract = Contract.read(vertx, GatewayApi.GROUP).await(60, TimeUnit.SECONDS);
+        library = OpenApiLibrary.read(vertx, GatewayApi.GROUP).await(60, TimeUnit.SECONDS);
     }
 
     @AfterAll

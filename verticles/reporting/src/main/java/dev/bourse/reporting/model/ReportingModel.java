@@ -43,7 +43,7 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
     long since;
 
     private final OutputDecoder decoder = new OutputDecoder(this);
-    private final Words words = new Words();
+    private final EnumWords words = new EnumWords();
     private final LastOutputHash last = new LastOutputHash();
     /** Whether the next output is the last one in the database, which is compared. */
     private boolean compares;
@@ -202,7 +202,7 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
     public void onOrderOptionsSet(OrderOptionsSetDecoder event) {
         if (event.ocoStopPrice() != 0) {
             ReportedOrder order = changed(event.orderId());
-            order.type = Words.OCO;
+            order.type = EnumWords.OCO;
             order.stopPrice = event.ocoStopPrice();
         }
     }

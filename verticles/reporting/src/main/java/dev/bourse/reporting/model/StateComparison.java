@@ -18,7 +18,7 @@ final class StateComparison implements ExchangeStateVisitor {
     static final String UNKNOWN = "unknown";
 
     private final ReportingModel model;
-    private final Words words = new Words();
+    private final EnumWords words = new EnumWords();
     private final Rows balances = new Rows(Integer.class, Integer.class, Long.class);
     private final Set<Long> open = new HashSet<>();
 
@@ -78,7 +78,7 @@ final class StateComparison implements ExchangeStateVisitor {
             model.orders.put(of.id(), order);
         }
         prices.remove(order);
-        order.type = of.options().isOco() ? Words.OCO : order.type;
+        order.type = of.options().isOco() ? EnumWords.OCO : order.type;
         long stopPrice = Math.max(of.stopPrice(), of.options().ocoStopPrice());
         order.change(of.price(), stopPrice, of.filled() + of.remaining());
         order.filled = of.filled();

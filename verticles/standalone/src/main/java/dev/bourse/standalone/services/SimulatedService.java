@@ -1,7 +1,7 @@
 package dev.bourse.standalone.services;
 
 import dev.bourse.exchange.request.Provider;
-import dev.bourse.exchange.request.Request;
+import dev.bourse.exchange.request.ServiceRequest;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -20,7 +20,7 @@ final class SimulatedService implements Provider {
     }
 
     @Override
-    public Optional<Answer> answer(Request request, Duration waited) {
+    public Optional<Answer> answer(ServiceRequest request, Duration waited) {
         if (waited.compareTo(options.delay()) < 0) {
             return Optional.empty();
         }

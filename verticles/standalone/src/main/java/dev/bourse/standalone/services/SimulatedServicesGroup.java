@@ -5,8 +5,8 @@ import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.request.OpenRequests;
 import dev.bourse.exchange.request.Provider;
-import dev.bourse.exchange.request.Request;
 import dev.bourse.exchange.request.RequestHost;
+import dev.bourse.exchange.request.ServiceRequest;
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.launch.Group;
@@ -51,8 +51,8 @@ public final class SimulatedServicesGroup implements Group {
                 connections,
                 snapshots(settings),
                 (request, waited) -> switch (request) {
-                    case Request.Payment payment -> payments.answer(payment, waited);
-                    case Request.IdentityCheck check -> identity.answer(check, waited);
+                    case ServiceRequest.Payment payment -> payments.answer(payment, waited);
+                    case ServiceRequest.IdentityCheck check -> identity.answer(check, waited);
                 },
                 owner.clock());
         host = created;

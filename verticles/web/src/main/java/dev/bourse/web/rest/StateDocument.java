@@ -45,7 +45,7 @@ final class StateDocument {
     }
 
     private JsonObject write(List<Signal> signals, @Nullable BigDecimal index) {
-        JsonObject document = Documents.head(instrument);
+        JsonObject document = AnalysisDocuments.head(instrument);
         put(document, "time", micros(fields.getLong(StateField.TIME.name())));
         document.put("session", session());
         putFilled(document, "quote", quote());
@@ -53,7 +53,7 @@ final class StateDocument {
         document.put("averages", averages());
         put(document, "indicators", answer.getJsonObject("indicators"));
         putFilled(document, "index", comparedWith(index));
-        return document.put("ticks", ticks()).put("signals", Documents.signals(signals));
+        return document.put("ticks", ticks()).put("signals", AnalysisDocuments.signals(signals));
     }
 
     /** The index starts each session at 1000. */
@@ -122,7 +122,7 @@ final class StateDocument {
         JsonArray ticks = new JsonArray();
         for (JsonArray tick : newestFirst.subList(0, Math.min(MAX_TICKS, newestFirst.size()))) {
             JsonObject trade = new JsonObject()
-                    .put("time", Documents.micros(tick.getLong(1)))
+                    .put("time", AnalysisDocuments.micros(tick.getLong(1)))
                     .put("price", Decimals.format(tick.getLong(2), scale.price()))
                     .put("quantity", Decimals.format(tick.getLong(3), scale.size()));
             String aggressor = TickFlags.aggressor(tick.getInteger(4));
@@ -160,7 +160,7 @@ final class StateDocument {
     }
 
     private static @Nullable Long micros(@Nullable Long millis) {
-        return millis == null ? null : Documents.micros(millis);
+        return millis == null ? null : AnalysisDocuments.micros(millis);
     }
 
     private static void putFilled(JsonObject target, String name, JsonObject part) {

@@ -37,7 +37,7 @@ public final class NodeSnapshots {
     private final List<String> failures = new ArrayList<>();
 
     /** A complete snapshot of a node, and the number of the last output in it. */
-    private record Found(OutputSource source, Recording recording, long number) {}
+    private record Found(OutputSource source, ArchiveRecording recording, long number) {}
 
     private NodeSnapshots(Aeron aeron, List<OutputSource> sources, long timeoutMillis) {
         this.aeron = aeron;
@@ -61,10 +61,10 @@ public final class NodeSnapshots {
         int withoutSnapshot = 0;
         for (OutputSource source : sources) {
             try (AeronArchive archive = source.connect(aeron, timeoutNanos)) {
-                List<Recording> whole = Recording.list(archive, ALIAS, STREAM).stream()
+                List<ArchiveRecording> whole = ArchiveRecording.list(archive, ALIAS, STREAM).stream()
                         .filter(recording -> !recording.grows() && recording.stop() > recording.start())
                         .toList();
-                for (Recording recording : whole) {
+                for (ArchiveRecording recording : whole) {
                     long number = SnapshotReplay.read(archive, source, recording, NodeSnapshots::numberOf);
                     found.add(new Found(source, recording, number));
                 }
@@ -100,7 +100,7 @@ public final class NodeSnapshots {
     private ExchangeState fromJournal() {
         for (OutputSource source : sources) {
             try (AeronArchive archive = source.connect(aeron, timeoutNanos)) {
-                List<Recording> journals = Recording.list(archive, "", JOURNAL_STREAM);
+                List<ArchiveRecording> journals = ArchiveRecording.list(archive, "", JOURNAL_STREAM);
                 if (!journals.isEmpty() && journals.getLast().start() == 0) {
                     return replay(archive, source, journals.getLast());
                 }
@@ -112,7 +112,7 @@ public final class NodeSnapshots {
         throw new IllegalStateException("no node has a readable snapshot or journal of the exchange: " + failures);
     }
 
-    private ExchangeState replay(AeronArchive archive, OutputSource source, Recording journal) {
+    private ExchangeState replay(AeronArchive archive, OutputSource source, ArchiveRecording journal) {
         SequencedExchange exchange = new SequencedExchange(EXPECTED_ORDERS, new IgnoringListener());
         ClusterLogReader log = new ClusterLogReader(exchange);
         FragmentAssembler handler =

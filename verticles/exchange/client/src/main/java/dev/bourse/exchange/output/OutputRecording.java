@@ -29,7 +29,7 @@ public record OutputRecording(long id, long first, long start, long stop, int te
     /** Returns all recordings of outputs in an archive, ordered by the number of their first output. */
     public static List<OutputRecording> list(AeronArchive archive) {
         List<OutputRecording> found = new ArrayList<>();
-        for (Recording each : Recording.list(archive, ALIAS, STREAM)) {
+        for (ArchiveRecording each : ArchiveRecording.list(archive, ALIAS, STREAM)) {
             found.add(new OutputRecording(
                     each.id(),
                     firstOf(each.channel()),

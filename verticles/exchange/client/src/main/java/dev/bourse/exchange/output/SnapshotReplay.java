@@ -34,7 +34,10 @@ final class SnapshotReplay implements SnapshotReader.BlockInput {
 
     /** Reads a snapshot. The function may read only a part of it. */
     static <T> T read(
-            AeronArchive archive, OutputSource source, Recording recording, Function<SnapshotReader, T> reading) {
+            AeronArchive archive,
+            OutputSource source,
+            ArchiveRecording recording,
+            Function<SnapshotReader, T> reading) {
         long length = recording.stop() - recording.start();
         try (Replay replay = Replay.open(archive, source, recording.id(), recording.start(), length)) {
             return reading.apply(new SnapshotReader(new SnapshotReplay(replay)));

@@ -40,14 +40,14 @@ final class AnswerSender implements Function<ExchangeConnection, AutoCloseable> 
     }
 
     /** Sends the answer to a request. Returns false if there is no connection, or too many commands wait. */
-    boolean send(Request request, Provider.Answer answer) {
+    boolean send(ServiceRequest request, Provider.Answer answer) {
         ExchangeClient current = client;
         return current != null && current.isConnected() && current.send(buffer, 0, write(request, answer));
     }
 
-    private int write(Request request, Provider.Answer answer) {
+    private int write(ServiceRequest request, Provider.Answer answer) {
         return switch (request) {
-            case Request.Payment payment -> {
+            case ServiceRequest.Payment payment -> {
                 ExchangeTransfer transfer = payment.transfer();
                 yield writer.transfers()
                         .changeTransfer(
@@ -56,7 +56,7 @@ final class AnswerSender implements Function<ExchangeConnection, AutoCloseable> 
                                 answer.accepted() ? TransferState.PAID : TransferState.REFUSED,
                                 answer.reason());
             }
-            case Request.IdentityCheck check ->
+            case ServiceRequest.IdentityCheck check ->
                 writer.answerCheck(
                         request.id(), check.account(), answer.accepted() ? Kyc.VERIFIED : Kyc.REJECTED, check.id());
         };

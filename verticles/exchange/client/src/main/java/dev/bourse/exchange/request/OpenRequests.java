@@ -35,8 +35,8 @@ public final class OpenRequests implements ExchangeModel {
     private static final int MAX_TEXT_LENGTH = 64;
     private static final int MAX = Integer.MAX_VALUE;
 
-    private final TreeMap<Long, Request.Payment> payments = new TreeMap<>();
-    private final TreeMap<Integer, Request.IdentityCheck> checks = new TreeMap<>();
+    private final TreeMap<Long, ServiceRequest.Payment> payments = new TreeMap<>();
+    private final TreeMap<Integer, ServiceRequest.IdentityCheck> checks = new TreeMap<>();
     private final TreeSet<Integer> killed = new TreeSet<>();
     private final OutputDecoder decoder = new OutputDecoder(new Applier());
     private long number;
@@ -46,9 +46,9 @@ public final class OpenRequests implements ExchangeModel {
      * Returns the requests that a service can answer now, payments first. The withdrawals of an account whose kill
      * switch is engaged wait until it is released.
      */
-    public List<Request> answerable() {
-        List<Request> found = new ArrayList<>(payments.size() + checks.size());
-        for (Request.Payment payment : payments.values()) {
+    public List<ServiceRequest> answerable() {
+        List<ServiceRequest> found = new ArrayList<>(payments.size() + checks.size());
+        for (ServiceRequest.Payment payment : payments.values()) {
             ExchangeTransfer transfer = payment.transfer();
             if (transfer.terms().type() == TransferType.DEPOSIT || !killed.contains(transfer.account())) {
                 found.add(payment);
@@ -143,7 +143,7 @@ public final class OpenRequests implements ExchangeModel {
 
     private void set(ExchangeTransfer transfer) {
         if (transfer.state() == TransferState.APPROVED) {
-            payments.put(transfer.id(), new Request.Payment(transfer));
+            payments.put(transfer.id(), new ServiceRequest.Payment(transfer));
         } else {
             payments.remove(transfer.id());
         }
@@ -151,7 +151,7 @@ public final class OpenRequests implements ExchangeModel {
 
     private void check(int account, Kyc kyc, long changed) {
         if (kyc == Kyc.PENDING) {
-            checks.put(account, new Request.IdentityCheck(changed, account));
+            checks.put(account, new ServiceRequest.IdentityCheck(changed, account));
         } else {
             checks.remove(account);
         }

@@ -15,7 +15,7 @@ public interface Provider {
      *
      * @param waited time since this process first saw the request
      */
-    Optional<Answer> answer(Request request, Duration waited);
+    Optional<Answer> answer(ServiceRequest request, Duration waited);
 
     /**
      * The answer to a request.

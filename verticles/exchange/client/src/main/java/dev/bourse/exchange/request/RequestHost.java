@@ -61,7 +61,7 @@ public final class RequestHost extends ModelHost<OpenRequests> {
         }
         nextNanos = now + INTERVAL_NANOS;
         Set<Long> open = new HashSet<>();
-        for (Request request : current.answerable()) {
+        for (ServiceRequest request : current.answerable()) {
             open.add(request.id());
             Progress progress = known.computeIfAbsent(request.id(), first -> new Progress(now));
             if (!progress.isSent || now - progress.sentNanos > RESEND_NANOS) {

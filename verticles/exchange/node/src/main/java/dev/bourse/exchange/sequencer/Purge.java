@@ -1,8 +1,8 @@
 package dev.bourse.exchange.sequencer;
 
+import dev.bourse.exchange.output.ArchiveRecording;
 import dev.bourse.exchange.output.OutputRecording;
 import dev.bourse.exchange.output.OutputSource;
-import dev.bourse.exchange.output.Recording;
 import dev.bourse.exchange.output.RecordingProbe;
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
@@ -57,7 +57,7 @@ final class Purge {
         purgeBefore(journal, keepFrom);
         for (RecordingLog.Entry entry : snapshots) {
             if (entry.logPosition < keepFrom
-                    && Recording.find(archive, entry.recordingId).isPresent()) {
+                    && ArchiveRecording.find(archive, entry.recordingId).isPresent()) {
                 archive.purgeRecording(entry.recordingId);
             }
         }
@@ -102,7 +102,7 @@ final class Purge {
             try {
                 if (each.before() != Deletion.EVERYTHING) {
                     purgeBefore(each.recording(), each.before());
-                } else if (Recording.find(archive, each.recording()).isPresent()) {
+                } else if (ArchiveRecording.find(archive, each.recording()).isPresent()) {
                     archive.purgeRecording(each.recording());
                 }
             } catch (ArchiveException rejected) {
@@ -116,7 +116,7 @@ final class Purge {
     }
 
     private void purgeBefore(long recordingId, long position) {
-        Recording.find(archive, recordingId).ifPresent(found -> {
+        ArchiveRecording.find(archive, recordingId).ifPresent(found -> {
             long base = AeronArchive.segmentFileBasePosition(
                     found.start(), Math.max(found.start(), position), found.termLength(), found.segmentLength());
             if (base > found.start()) {

@@ -2,7 +2,7 @@ package dev.bourse.exchange.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.exchange.output.Recording;
+import dev.bourse.exchange.output.ArchiveRecording;
 import io.aeron.ExclusivePublication;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
@@ -55,7 +55,8 @@ class ArchiveRecoveryTest {
             while (publication.position() < MEGABYTE) {
                 client.context().idleStrategy().idle(publication.offer(message) < 0 ? 0 : 1);
             }
-            while (Recording.find(client, 0).isEmpty() || client.getRecordingPosition(0) < publication.position()) {
+            while (ArchiveRecording.find(client, 0).isEmpty()
+                    || client.getRecordingPosition(0) < publication.position()) {
                 client.context().idleStrategy().idle();
             }
             try (Stream<Path> files = Files.list(running)) {

@@ -3,7 +3,7 @@ package dev.bourse.marketdata;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.output.ExchangeReplacedException;
-import dev.bourse.marketdata.rest.RestApi;
+import dev.bourse.marketdata.rest.MarketDataApi;
 import dev.bourse.shared.access.Role;
 import dev.bourse.shared.bus.TradeCandle;
 import dev.bourse.shared.bus.TradeCandleRequest;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * E8: each role calls each operation and gets the status in the table. Everybody can read public data, accounts can
  * read more levels of a book, and a forged token gives no rights.
  */
-class RolesIT {
+class MarketDataRolesIT {
     private static final long TIMEOUT_SECONDS = 60;
     private static final List<String> USERS = List.of("public", "trader", "operator", "auditor", "forged");
 
@@ -112,7 +112,7 @@ class RolesIT {
         assertThat(answered)
                 .containsExactlyElementsOf(
                         TABLE.lines().map(line -> line.replaceAll(" +", " ")).toList());
-        assertThat(TestNode.await(Contract.read(caller, RestApi.GROUP)).ids())
+        assertThat(TestNode.await(Contract.read(caller, MarketDataApi.GROUP)).ids())
                 .containsExactlyInAnyOrderElementsOf(operations);
     }
 

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** The names of the protocol's constants in reports, such as {@code stop-limit}. Not thread-safe. */
-final class Words {
+final class EnumWords {
     /** The type of a one-cancels-other order. */
     static final String OCO = "oco";
 

@@ -16,19 +16,19 @@ import java.util.Optional;
  * @param segmentLength length of a file in bytes
  * @param channel the recorded channel
  */
-public record Recording(long id, long start, long stop, int termLength, int segmentLength, String channel) {
+public record ArchiveRecording(long id, long start, long stop, int termLength, int segmentLength, String channel) {
     private static final int ALL = Integer.MAX_VALUE;
 
     /** Returns the recordings of a stream whose channel contains a text, in the order in which they began. */
-    public static List<Recording> list(AeronArchive archive, String part, int stream) {
-        List<Recording> found = new ArrayList<>();
+    public static List<ArchiveRecording> list(AeronArchive archive, String part, int stream) {
+        List<ArchiveRecording> found = new ArrayList<>();
         archive.listRecordingsForUri(0, ALL, part, stream, into(found));
         return found;
     }
 
     /** Returns the recording with this number. */
-    public static Optional<Recording> find(AeronArchive archive, long id) {
-        List<Recording> found = new ArrayList<>();
+    public static Optional<ArchiveRecording> find(AeronArchive archive, long id) {
+        List<ArchiveRecording> found = new ArrayList<>();
         archive.listRecording(id, into(found));
         return found.stream().findFirst();
     }
@@ -38,7 +38,7 @@ public record Recording(long id, long start, long stop, int termLength, int segm
         return stop == AeronArchive.NULL_POSITION;
     }
 
-    private static RecordingDescriptorConsumer into(List<Recording> found) {
+    private static RecordingDescriptorConsumer into(List<ArchiveRecording> found) {
         return (control,
                 correlation,
                 id,
@@ -54,6 +54,6 @@ public record Recording(long id, long start, long stop, int termLength, int segm
                 stream,
                 stripped,
                 channel,
-                source) -> found.add(new Recording(id, start, stop, termLength, segmentLength, channel));
+                source) -> found.add(new ArchiveRecording(id, start, stop, termLength, segmentLength, channel));
     }
 }

@@ -3,7 +3,7 @@ package dev.bourse.history;
 import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.query.QueryLimits;
 import dev.bourse.history.query.RowWriter;
-import dev.bourse.history.record.SignalRow;
+import dev.bourse.history.record.RecordedSignal;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.shared.bus.SignalRequest;
 import dev.bourse.shared.cluster.Node;
@@ -22,7 +22,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Answers requests for old signals on the event bus. Workers run the queries. */
-final class SignalQueries {
+final class RecordedSignalQueries {
     private static final int FAILED = 500;
 
     private final Node node;
@@ -31,7 +31,7 @@ final class SignalQueries {
     private final RecentAnswers<SignalRequest, SignalBatch> answers;
     private final MessageConsumer<JsonObject> consumer;
 
-    SignalQueries(Node node, HistoryDatabase database, QueryLimits limits) {
+    RecordedSignalQueries(Node node, HistoryDatabase database, QueryLimits limits) {
         this.node = node;
         this.database = database;
         this.limits = limits;
@@ -63,7 +63,7 @@ final class SignalQueries {
                 + request.engine()
                         .map(engine -> " AND engine = " + HistorySql.quoted(engine))
                         .orElse("")
-                + request.cause().map(SignalQueries::condition).orElse("")
+                + request.cause().map(RecordedSignalQueries::condition).orElse("")
                 + " ORDER BY time DESC, sequence DESC LIMIT " + request.limit();
         Universe universe = node.instruments().universe();
         List<Signal> found = new ArrayList<>();
@@ -73,8 +73,8 @@ final class SignalQueries {
 
             @Override
             public void row(List<@Nullable Object> values) {
-                SignalRow row =
-                        SignalRow.of(values.stream().map(String::valueOf).toList());
+                RecordedSignal row =
+                        RecordedSignal.of(values.stream().map(String::valueOf).toList());
                 // Signals of removed instruments are left out.
                 universe.bySymbol(row.symbol()).map(Instrument::id).ifPresent(id -> found.add(row.signal(id)));
             }

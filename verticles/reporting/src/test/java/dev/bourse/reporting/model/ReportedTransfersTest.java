@@ -17,7 +17,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The ledger has each state of a transfer")
-class TransfersTest {
+class ReportedTransfersTest {
     private static final int AMOUNT = 4;
     private static final int KIND = 5;
     private static final int STATE = 7;

@@ -19,16 +19,16 @@ import java.util.List;
 import java.util.function.Function;
 
 /** The REST API of market data, described by its OpenAPI contract. For one event loop. */
-public final class RestApi {
+public final class MarketDataApi {
     /** The group whose calls of the contract are answered here. */
     public static final String GROUP = "marketdata";
 
     private final InstrumentLookup lookup;
-    private final HistoryQueries history;
+    private final MarketQueries history;
     private final Entitlements entitlements;
 
     /** @param history answers queries that the newest snapshots cannot answer */
-    public RestApi(InstrumentLookup lookup, HistoryQueries history, Entitlements entitlements) {
+    public MarketDataApi(InstrumentLookup lookup, MarketQueries history, Entitlements entitlements) {
         this.lookup = lookup;
         this.history = history;
         this.entitlements = entitlements;
@@ -70,7 +70,7 @@ public final class RestApi {
         found.stream()
                 .skip(offset)
                 .limit(query.number("limit", 100))
-                .forEach(snapshot -> page.add(Documents.instrument(snapshot)));
+                .forEach(snapshot -> page.add(MarketDataDocuments.instrument(snapshot)));
         return Future.succeededFuture(
                 new JsonObject().put("total", found.size()).put("instruments", page));
     }
@@ -79,7 +79,7 @@ public final class RestApi {
         InstrumentSnapshot snapshot = lookup.instrument(query.symbol());
         return query.isHistorical()
                 ? history.books(snapshot.definition(), query, depth)
-                : Future.succeededFuture(Documents.book(snapshot, depth));
+                : Future.succeededFuture(MarketDataDocuments.book(snapshot, depth));
     }
 
     private Future<JsonObject> orders(Query query) {

@@ -5,7 +5,7 @@ import dev.bourse.exchange.snapshot.StateWriter;
 import java.math.BigInteger;
 
 /** An instrument with its trades, turnover and price range. Changed only by {@link Replica}. Used by one thread. */
-final class TradedInstrument {
+final class ReplicaInstrument {
     final int id;
     final String symbol;
     final ReplicaAsset base;
@@ -21,7 +21,7 @@ final class TradedInstrument {
     private long tradesOfDay;
     private long price;
 
-    TradedInstrument(
+    ReplicaInstrument(
             int id, String symbol, ReplicaAsset base, ReplicaAsset quote, long lotBaseUnits, long tickQuoteUnits) {
         this.id = id;
         this.symbol = symbol;

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Writes the JSON documents of the REST API. Prices and sizes are decimal strings. */
-final class Documents {
-    private Documents() {}
+final class AnalysisDocuments {
+    private AnalysisDocuments() {}
 
     static JsonObject instruments(int total, List<Instrument> page) {
         JsonArray instruments = new JsonArray();

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class SignalRowTest {
+class RecordedSignalTest {
     @Test
     void aSignalIsTheSameAfterItWasWrittenAndRead() {
         Signal signal = new Signal(
@@ -28,6 +28,6 @@ class SignalRowTest {
         List<String> fields =
                 new ArrayList<>(List.of(rows.lines().toString().strip().split("\t")));
         fields.set(0, fields.getFirst().substring(0, 13));
-        assertThat(SignalRow.of(fields).signal(3)).isEqualTo(signal);
+        assertThat(RecordedSignal.of(fields).signal(3)).isEqualTo(signal);
     }
 }

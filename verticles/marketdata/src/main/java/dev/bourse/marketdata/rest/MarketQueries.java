@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
  * Answers queries that the newest snapshots cannot answer: past books, orders, candles and trades. The market's thread
  * only copies data. The event loop writes the documents, and the history has the candles that are no longer in memory.
  */
-public final class HistoryQueries {
-    private static final Logger LOG = LoggerFactory.getLogger(HistoryQueries.class);
+public final class MarketQueries {
+    private static final Logger LOG = LoggerFactory.getLogger(MarketQueries.class);
     private static final long HISTORY_TIMEOUT_MILLIS = 10_000;
 
     private final MarketReader reader;
@@ -45,7 +45,7 @@ public final class HistoryQueries {
     private final Vertx vertx;
 
     /** @param vertx answers arrive on the caller's context of this Vert.x */
-    public HistoryQueries(MarketReader reader, EventBus cluster, Vertx vertx) {
+    public MarketQueries(MarketReader reader, EventBus cluster, Vertx vertx) {
         this.reader = reader;
         this.cluster = cluster;
         this.vertx = vertx;
@@ -82,7 +82,7 @@ public final class HistoryQueries {
                                 .field("startTime")
                                 .allowed("a time since the oldest available book");
                     }
-                    return Documents.books(of, found.books, found.complete, depth);
+                    return MarketDataDocuments.books(of, found.books, found.complete, depth);
                 });
     }
 
@@ -105,7 +105,8 @@ public final class HistoryQueries {
                     JsonArray bids = new JsonArray();
                     JsonArray asks = new JsonArray();
                     for (RestingOrder order : found.orders) {
-                        (order.buy ? bids : asks).add(Documents.order(of, order.id, order.price, order.displayed));
+                        (order.buy ? bids : asks)
+                                .add(MarketDataDocuments.order(of, order.id, order.price, order.displayed));
                     }
                     return new JsonObject()
                             .put("symbol", of.symbol())
@@ -132,7 +133,7 @@ public final class HistoryQueries {
                 })
                 .map(found -> {
                     JsonArray trades = new JsonArray();
-                    found.trades.forEach(trade -> trades.add(Documents.trade(of, trade)));
+                    found.trades.forEach(trade -> trades.add(MarketDataDocuments.trade(of, trade)));
                     return new JsonObject()
                             .put("symbol", of.symbol())
                             .put("complete", found.complete)
@@ -169,7 +170,7 @@ public final class HistoryQueries {
                     List<Candle> candles = series.candles;
                     JsonArray array = new JsonArray();
                     candles.subList(Math.max(0, candles.size() - limit), candles.size())
-                            .forEach(candle -> array.add(Documents.candle(of, candle)));
+                            .forEach(candle -> array.add(MarketDataDocuments.candle(of, candle)));
                     return new JsonObject()
                             .put("symbol", of.symbol())
                             .put("resolution", period.seconds())

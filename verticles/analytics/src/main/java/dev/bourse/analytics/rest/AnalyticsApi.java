@@ -31,7 +31,7 @@ import java.util.function.Function;
  * Serves {@code /v1/analytics} by the OpenAPI contract, to operators and auditors with an access token of the gateway.
  * Runs on one event loop.
  */
-public final class RestApi {
+public final class AnalyticsApi {
     /** The group whose calls of the contract are answered here. */
     public static final String GROUP = "analytics";
 
@@ -40,7 +40,7 @@ public final class RestApi {
     private final SessionReader sessions;
     private final Clock clock;
 
-    public RestApi(Vertx vertx, ModelHost<Replica> replica, SessionReader sessions, Clock clock) {
+    public AnalyticsApi(Vertx vertx, ModelHost<Replica> replica, SessionReader sessions, Clock clock) {
         this.vertx = vertx;
         this.replica = replica;
         this.sessions = sessions;
@@ -51,8 +51,8 @@ public final class RestApi {
     public Future<Router> router() {
         return Contract.read(vertx, GROUP).map(contract -> {
             Operations operations = new Operations(contract)
-                    .put("accountsByRisk", answering(RestApi::accountsByRisk))
-                    .put("turnover", answering(RestApi::turnover));
+                    .put("accountsByRisk", answering(AnalyticsApi::accountsByRisk))
+                    .put("turnover", answering(AnalyticsApi::turnover));
             return ContractRouter.create(vertx, contract, (operation, context) -> {
                 authorise(context.request());
                 return operations.answer(operation, context);
@@ -103,7 +103,8 @@ public final class RestApi {
                 .or(() -> replica.quotes().stream().findFirst())
                 .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ASSET, "No instrument is listed yet"));
         JsonArray rows = new JsonArray();
-        replica.topByRisk(asset, request.number("limit", 20)).forEach(row -> rows.add(Documents.risk(row, asset)));
+        replica.topByRisk(asset, request.number("limit", 20))
+                .forEach(row -> rows.add(AnalyticsDocuments.risk(row, asset)));
         return new JsonObject().put("asset", asset.symbol()).put("accounts", rows);
     }
 
@@ -112,7 +113,7 @@ public final class RestApi {
         JsonArray rows = new JsonArray();
         replica.turnover(day).stream()
                 .limit(request.number("limit", 100))
-                .forEach(row -> rows.add(Documents.turnover(row)));
+                .forEach(row -> rows.add(AnalyticsDocuments.turnover(row)));
         return new JsonObject().put("period", day ? "day" : "all").put("instruments", rows);
     }
 }

@@ -15,8 +15,8 @@ import java.util.List;
  * Writes the JSON documents of the REST API. Prices, quantities and amounts are decimal strings. Ids of orders and
  * trades are strings.
  */
-final class Documents {
-    private Documents() {}
+final class MarketDataDocuments {
+    private MarketDataDocuments() {}
 
     static JsonObject instrument(InstrumentSnapshot snapshot) {
         InstrumentDefinition of = snapshot.definition();

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads the rows that {@link BatchRows} has written for signals. */
-public final class SignalRow {
+public final class RecordedSignal {
     private static final int TIME = 0;
     private static final int SYMBOL = 1;
     private static final int SEQUENCE = 2;
@@ -18,13 +18,13 @@ public final class SignalRow {
 
     private final List<String> fields;
 
-    private SignalRow(List<String> fields) {
+    private RecordedSignal(List<String> fields) {
         this.fields = fields;
     }
 
     /** A row: time in milliseconds, symbol, sequence, engine, version, class, strength and inputs. */
-    public static SignalRow of(List<String> fields) {
-        return new SignalRow(List.copyOf(fields));
+    public static RecordedSignal of(List<String> fields) {
+        return new RecordedSignal(List.copyOf(fields));
     }
 
     /** The symbol of the instrument. */

@@ -8,8 +8,8 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 
 /** The JSON documents of the answers. Amounts are decimal strings. */
-final class Documents {
-    private Documents() {}
+final class AnalyticsDocuments {
+    private AnalyticsDocuments() {}
 
     static JsonObject risk(RiskRow row, ReplicaAsset quote) {
         return new JsonObject()

@@ -3,7 +3,7 @@ package dev.bourse.exchange.request;
 import dev.bourse.exchange.state.ExchangeTransfer;
 
 /** A request of the exchange to a service outside of it. */
-public sealed interface Request {
+public sealed interface ServiceRequest {
     /** Returns the number that identifies the request. A repeated request has the same id, also after a restart. */
     long id();
 
@@ -12,7 +12,7 @@ public sealed interface Request {
      *
      * @param transfer terms of the payment. Its id also identifies the request
      */
-    record Payment(ExchangeTransfer transfer) implements Request {
+    record Payment(ExchangeTransfer transfer) implements ServiceRequest {
         @Override
         public long id() {
             return transfer.id();
@@ -25,5 +25,5 @@ public sealed interface Request {
      * @param id number of the output that requested the check
      * @param account account number
      */
-    record IdentityCheck(long id, int account) implements Request {}
+    record IdentityCheck(long id, int account) implements ServiceRequest {}
 }

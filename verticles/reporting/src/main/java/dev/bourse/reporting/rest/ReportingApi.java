@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Serves {@code /v1/reports} by the OpenAPI contract. Traders see their own account, operators and auditors see all.
  * Runs on one event loop.
  */
-public final class RestApi {
+public final class ReportingApi {
     /** The group whose calls of the contract are answered here. */
     public static final String GROUP = "reporting";
 
@@ -49,7 +49,7 @@ public final class RestApi {
     private final AccountSource accounts;
     private final Clock clock;
 
-    public RestApi(
+    public ReportingApi(
             Vertx vertx,
             Reports reports,
             Reconciliation reconciliation,
@@ -83,7 +83,7 @@ public final class RestApi {
                     .put("reconciliationReport", forStaff(this::reconcile));
             return ContractRouter.create(vertx, contract, (operation, context) -> {
                 token(context.request().getHeader("Authorization"));
-                return operations.answer(operation, context).recover(RestApi::unavailable);
+                return operations.answer(operation, context).recover(ReportingApi::unavailable);
             });
         });
     }

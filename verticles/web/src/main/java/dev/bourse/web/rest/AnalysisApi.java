@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * Answers the calls of {@code /v1/analysis}, described by the OpenAPI contract. Used on the clients' context, because
  * it reads the market view.
  */
-public final class RestApi {
+public final class AnalysisApi {
     /** The group whose calls of the contract are answered here. */
     public static final String GROUP = "web";
 
@@ -71,7 +71,7 @@ public final class RestApi {
     private final NewsService news;
     private final Supplier<Optional<Simulation>> simulation;
 
-    public RestApi(
+    public AnalysisApi(
             MarketView market,
             SignalLog signals,
             SortedRowsCache sortedRowsCache,
@@ -151,15 +151,15 @@ public final class RestApi {
             for (int place = offset; place < Math.min(sortedRows.count(), (long) offset + limit); place++) {
                 page.add(instruments.instrument(sortedRows.slot(place)));
             }
-            return Future.succeededFuture(Documents.instruments(sortedRows.count(), page));
+            return Future.succeededFuture(AnalysisDocuments.instruments(sortedRows.count(), page));
         } finally {
             sortedRowsCache.release(sortedRows);
         }
     }
 
     private Future<JsonObject> companies() {
-        return Future.succeededFuture(
-                Documents.companies(simulation.get().map(Simulation::companies).orElse(List.of())));
+        return Future.succeededFuture(AnalysisDocuments.companies(
+                simulation.get().map(Simulation::companies).orElse(List.of())));
     }
 
     private Future<JsonObject> state(ApiRequest request) {
@@ -194,7 +194,8 @@ public final class RestApi {
         return new CandleLookup(vertx, owners, history, inventor)
                 .before(instrument, period, needed, end)
                 .compose(found -> vertx.executeBlocking(
-                        () -> Documents.candles(instrument, period, indicators, found.invented(), found.real(), limit),
+                        () -> AnalysisDocuments.candles(
+                                instrument, period, indicators, found.invented(), found.real(), limit),
                         false));
     }
 
@@ -224,7 +225,7 @@ public final class RestApi {
                         limit,
                         signal -> engine.isEmpty() || signal.source().engine().equals(engine.get())));
         return found.compose(newest -> history.signals(new SignalRequest(symbol, engine, limit), newest))
-                .map(list -> new JsonObject().put("signals", Documents.signals(list)));
+                .map(list -> new JsonObject().put("signals", AnalysisDocuments.signals(list)));
     }
 
     private static List<Signal> newestOfEachEngine(List<Signal> oldestFirst) {

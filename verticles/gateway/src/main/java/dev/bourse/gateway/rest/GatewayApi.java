@@ -35,7 +35,7 @@ import java.util.function.BiConsumer;
  * The REST API under {@code /v1}. A request passes the limits of its address, the body handler, authentication, the
  * limits of its caller, authorization and the contract, before its handler is called. Runs on the gateway's context.
  */
-public final class RestApi {
+public final class GatewayApi {
     /** The group whose calls in the contract are answered here. */
     public static final String GROUP = "gateway";
 
@@ -63,7 +63,7 @@ public final class RestApi {
      */
     public record Sizes(int body, int document) {}
 
-    public RestApi(
+    public GatewayApi(
             Calls calls,
             Authentication authentication,
             RateLimiter rateLimiter,
@@ -92,16 +92,16 @@ public final class RestApi {
      */
     public void mount(Router router, Vertx vertx, Contract contract, BiConsumer<HttpServerRequest, Address> sockets) {
         router.route().handler(this::admit);
-        router.options().handler(RestApi::answerPreflight);
+        router.options().handler(GatewayApi::answerPreflight);
         router.get(SOCKETS)
                 .handler(context ->
                         sockets.accept(context.request(), Objects.requireNonNull(context.<Address>get(ADDRESS))));
         new Uploads(authentication, clock).mount(router, sizes.document());
         router.route().handler(BodyHandler.create(false).setBodyLimit(sizes.body()));
-        router.delete(SessionCookie.PATH).handler(RestApi::deleteCookie);
+        router.delete(SessionCookie.PATH).handler(GatewayApi::deleteCookie);
         router.route().handler(this::authenticate);
         router.route().subRouter(ContractRouter.create(vertx, contract, this::answer));
-        router.route().failureHandler(RestApi::fail);
+        router.route().failureHandler(GatewayApi::fail);
     }
 
     /** Before authentication, the only unexpected failure is a body that violates HTTP. */
