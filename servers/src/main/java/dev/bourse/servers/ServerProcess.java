@@ -2,7 +2,7 @@ package dev.bourse.servers;
 
 import dev.bourse.shared.config.StartFailure;
 import dev.bourse.shared.process.ChildProcess;
-import java.io.IOException;
+import dev.bourse.shared.process.Program;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,8 @@ final class ServerProcess implements AutoCloseable {
      * @param log receives the output
      */
     static ServerProcess start(List<String> user, List<String> command, String input, Path log) {
-        List<String> words = new ArrayList<>(List.of("setpriv", "--pdeathsig", "INT"));
+        // Ctrl-C signals all processes of the terminal. In its own session, the server stays until its clients end.
+        List<String> words = new ArrayList<>(List.of("setsid", "setpriv", "--pdeathsig", "INT"));
         words.addAll(user);
         words.addAll(command);
         try {
@@ -92,11 +93,9 @@ final class ServerProcess implements AutoCloseable {
     public void close() {
         try {
             // SIGINT: both servers then write their data and end without waiting for their clients.
-            new ProcessBuilder("kill", "-INT", String.valueOf(process.pid()))
-                    .start()
-                    .waitFor();
+            Program.run("kill", "-INT", String.valueOf(process.pid()));
             process.onExit().get(END_SECONDS, TimeUnit.SECONDS);
-        } catch (IOException | ExecutionException | TimeoutException stuck) {
+        } catch (ExecutionException | TimeoutException stuck) {
             kill();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

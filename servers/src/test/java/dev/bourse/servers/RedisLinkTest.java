@@ -11,6 +11,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -67,6 +69,18 @@ class RedisLinkTest {
             assertThatThrownBy(() -> join(link.send(Request.cmd(Command.INCR, "name"))))
                     .hasMessageContaining("not an integer");
             assertThat(link.isConnected()).isTrue();
+        }
+    }
+
+    @Test
+    void theServerLeadsItsOwnProcessGroupSoThatCtrlCDoesNotReachIt() throws IOException {
+        try (EmbeddedRedis server = EmbeddedRedis.at(folder, FreePorts.tcp()).start()) {
+            awaitConnection(open(server), 1);
+
+            String status = Files.readString(Path.of("/proc/" + server.pid() + "/stat"));
+            String group = status.substring(status.lastIndexOf(')')).split(" ")[3];
+
+            assertThat(group).isEqualTo(String.valueOf(server.pid()));
         }
     }
 

@@ -15,6 +15,7 @@ import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.InstrumentDraft;
 import dev.bourse.shared.launch.Group;
 import dev.bourse.shared.process.FreePorts;
+import dev.bourse.shared.process.Program;
 import dev.bourse.state.StateGroup;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -185,10 +186,7 @@ class CacheIT {
         return owner.telemetry().counter("cache.failures", "").count();
     }
 
-    private static void signal(EmbeddedRedis redis, String name) throws IOException, InterruptedException {
-        assertThat(new ProcessBuilder("kill", "-" + name, String.valueOf(redis.pid()))
-                        .start()
-                        .waitFor())
-                .isZero();
+    private static void signal(EmbeddedRedis redis, String name) {
+        Program.runOrThrow("kill", "-" + name, String.valueOf(redis.pid()));
     }
 }
