@@ -50,6 +50,15 @@ class LiveMarketIT {
     }
 
     @Test
+    void theStartPrintsAtMostTenLines() {
+        Stream<String> beforeTheLastLine = Objects.requireNonNull(market).printed().stream()
+                .dropWhile(line -> !line.startsWith("Bourse is up"))
+                .takeWhile(line -> !line.startsWith("Settings and logs"));
+
+        assertThat(beforeTheLastLine).hasSizeBetween(1, 9);
+    }
+
+    @Test
     @DisplayName("The examples of the README work: an order by curl, and an analysed file")
     void theExamplesOfTheReadmeWork() throws Exception {
         Command.Result printed =

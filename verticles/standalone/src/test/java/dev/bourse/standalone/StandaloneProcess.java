@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
  * The process of {@code ./bourse run}, at free ports. It never outlives the tests.
  *
  * @param page address of the page, without a slash at the end
+ * @param printed the lines that the process has printed so far
  */
-record StandaloneProcess(Process process, String page) {
+record StandaloneProcess(Process process, String page, List<String> printed) {
     private static final Pattern PAGE = Pattern.compile("Bourse is at (http://\\S+)/");
     private static final List<String> SERVERS =
             List.of("management", "web", "gateway", "marketdata", "analytics", "reporting", "history");
@@ -46,7 +47,7 @@ record StandaloneProcess(Process process, String page) {
             child.process().destroyForcibly();
             throw new IllegalStateException("the process did not start: " + String.join("\n", printed));
         }
-        return new StandaloneProcess(child.process(), page.join());
+        return new StandaloneProcess(child.process(), page.join(), printed);
     }
 
     /** Ends the process. Returns when its Redis and PostgreSQL have ended, too, so its folder can be deleted. */

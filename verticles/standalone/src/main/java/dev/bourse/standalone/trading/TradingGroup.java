@@ -130,7 +130,10 @@ public final class TradingGroup implements Group {
 
     @Override
     public Optional<String> announcement() {
+        // Their APIs are at the address of the page, so their own ports need no line.
+        List<Group> behindThePage = List.of(marketData, analytics, reporting);
         String all = deployed.stream()
+                .filter(stage -> !behindThePage.contains(stage))
                 .flatMap(stage -> stage.announcement().stream())
                 .collect(Collectors.joining(System.lineSeparator()));
         return all.isEmpty() ? Optional.empty() : Optional.of(all);
