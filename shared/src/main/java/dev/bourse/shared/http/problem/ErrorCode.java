@@ -169,6 +169,7 @@ public enum ErrorCode {
     // The server cannot answer.
     INTERNAL(500, "The request failed because of an error in the server. The server's log has the cause"),
     OVERLOADED(503, "The server has too many requests in progress. Nothing was executed, retry the request"),
+    PARTLY_ACCEPTED(503, "The feed had room only for the first lines. Send the others again"),
     UNAVAILABLE(503, "Another service that the answer needs does not respond. Retry the request"),
     NOT_CONFIGURED(503, "The address of the service that serves this path is not configured"),
     OUTPUTS_ENDED(503, "The service can no longer follow the exchange. An operator must restart it"),

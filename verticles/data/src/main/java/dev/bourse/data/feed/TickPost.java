@@ -3,7 +3,10 @@ package dev.bourse.data.feed;
 import dev.bourse.data.vendor.NdjsonBody;
 import dev.bourse.data.vendor.Vendor;
 import dev.bourse.data.vendor.VendorRecordHandler;
+import dev.bourse.shared.http.Responses;
 import dev.bourse.shared.http.Tokens;
+import dev.bourse.shared.http.problem.ErrorCode;
+import dev.bourse.shared.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -43,23 +46,27 @@ final class TickPost {
 
     void begin() {
         if (!PATH.equals(request.path())) {
-            refuse(404, "unknown_path", "'" + request.path() + "' does not exist, post ticks to " + PATH);
+            refuse(ErrorCode.UNKNOWN_PATH, "'" + request.path() + "' does not exist, post ticks to " + PATH);
             return;
         }
         if (!HttpMethod.POST.equals(request.method())) {
             request.response().putHeader("allow", "POST");
-            refuse(405, "method", "'" + request.method() + "' is not allowed; allowed is POST");
+            refuse(ErrorCode.METHOD_NOT_ALLOWED, "'" + request.method() + "' is not allowed; allowed is POST");
             return;
         }
         String name = Optional.ofNullable(request.getHeader(VENDOR)).orElse(ANONYMOUS);
         if (!tokens.test(name, token())) {
             request.response().putHeader("www-authenticate", "Bearer");
-            refuse(401, "token", "wrong vendor or token, send them in the headers " + VENDOR + " and Authorization");
+            refuse(
+                    ErrorCode.INVALID_TOKEN,
+                    "wrong vendor or token, send them in the headers " + VENDOR + " and Authorization");
             return;
         }
         Optional<Vendor> vendor = feed.vendors().of(name);
         if (vendor.isEmpty()) {
-            refuse(400, "vendor", VENDOR + " must be 1 to 32 letters, digits and . _ -, for at most 1000 vendors");
+            refuse(
+                    ErrorCode.INVALID_PARAMETER,
+                    VENDOR + " must be 1 to 32 letters, digits and . _ -, for at most 1000 vendors");
             return;
         }
         receive(vendor.get());
@@ -74,9 +81,11 @@ final class TickPost {
                 .onSuccess(bytes -> take(vendor, new NdjsonBody(records, vendor, bytes)))
                 .onFailure(cause -> {
                     if (cause instanceof LimitedBody.TooLarge) {
-                        refuse(413, "too_large", cause.getMessage() + ", send fewer ticks at once");
+                        refuse(ErrorCode.BODY_TOO_LARGE, cause.getMessage() + ", send fewer ticks at once");
                     } else if (!request.response().closed()) {
-                        refuse(503, "unavailable", "last sequence of the vendor not available, send all lines again");
+                        refuse(
+                                ErrorCode.UNAVAILABLE,
+                                "last sequence of the vendor not available, send all lines again");
                     }
                 });
     }
@@ -115,12 +124,16 @@ final class TickPost {
             case NO_ROOM ->
                 later(
                         response,
-                        problem(503, "no_room", "send the lines after the first " + body.lines() + " again later")
+                        problem(
+                                        ErrorCode.PARTLY_ACCEPTED,
+                                        "send the lines after the first " + body.lines() + " again later")
                                 .mergeIn(answer(body)));
             case UNSAFE ->
                 later(
                         response,
-                        problem(503, "not_logged", "some of these lines may be lost, send all of them again later"));
+                        problem(
+                                ErrorCode.UNAVAILABLE,
+                                "some of these lines may be lost, send all of them again later"));
         }
     }
 
@@ -147,25 +160,20 @@ final class TickPost {
     }
 
     /** The rest of a refused body is not read, so the connection is closed after the response. */
-    private void refuse(int status, String code, String detail) {
+    private void refuse(ErrorCode code, String detail) {
         HttpServerResponse response = request.response();
         if (response.closed() || response.ended()) {
             return;
         }
-        response.setStatusCode(status)
+        response.setStatusCode(code.status())
                 .putHeader("content-type", "application/problem+json")
                 .putHeader("connection", "close")
-                .end(problem(status, code, detail).toBuffer())
+                .end(problem(code, detail).toBuffer())
                 .onComplete(sent -> request.connection().close());
     }
 
-    private static JsonObject problem(int status, String code, String detail) {
-        return new JsonObject()
-                .put("type", "about:blank")
-                .put("title", code)
-                .put("status", status)
-                .put("code", code)
-                .put("detail", detail);
+    private static JsonObject problem(ErrorCode code, String detail) {
+        return Responses.document(Problem.of(code, detail));
     }
 
     private boolean tooLong(String length) {
