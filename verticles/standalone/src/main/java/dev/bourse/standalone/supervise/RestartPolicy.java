@@ -1,9 +1,12 @@
 package dev.bourse.standalone.supervise;
 
+import dev.bourse.shared.flow.Backoff;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.OptionalLong;
-import java.util.function.DoubleSupplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
 
 /**
  * Decides when an ended process is restarted. The pause doubles with each failure, with jitter so that several
@@ -12,24 +15,22 @@ import java.util.function.DoubleSupplier;
  */
 final class RestartPolicy {
     private final Limits limits;
-    private final DoubleSupplier random;
+    private final RandomGenerator random;
     private final Deque<Long> deaths = new ArrayDeque<>();
 
     /**
      * The limits of the policy. All times are in milliseconds.
      *
-     * @param firstPause pause before the first restart
-     * @param mostPause maximum pause without jitter
-     * @param jitter share of the pause by which it can be shorter or longer, from 0 to 1
+     * @param firstPause longest pause before the first restart
+     * @param mostPause maximum pause
      * @param deaths number of failures within {@code window} after which the process is not restarted
      * @param window time for which a failure counts
      */
-    record Limits(long firstPause, long mostPause, double jitter, int deaths, long window) {
-        static final Limits DEFAULT = new Limits(250, 15_000, 0.2, 8, 120_000);
+    record Limits(long firstPause, long mostPause, int deaths, long window) {
+        static final Limits DEFAULT = new Limits(250, 15_000, 8, 120_000);
     }
 
-    /** @param random returns numbers from 0 to 1 */
-    RestartPolicy(Limits limits, DoubleSupplier random) {
+    RestartPolicy(Limits limits, RandomGenerator random) {
         this.limits = limits;
         this.random = random;
     }
@@ -48,10 +49,9 @@ final class RestartPolicy {
         if (deaths.size() >= limits.deaths()) {
             return OptionalLong.empty();
         }
-        int doublings = Math.min(deaths.size() - 1, 30);
-        long pause = Math.min(limits.mostPause(), limits.firstPause() << doublings);
-        double factor = 1 + limits.jitter() * (2 * random.getAsDouble() - 1);
-        return OptionalLong.of(Math.round(pause * factor));
+        Backoff pauses =
+                new Backoff(Duration.ofMillis(limits.firstPause()), Duration.ofMillis(limits.mostPause()), random);
+        return LongStream.generate(pauses::nextMillis).skip(deaths.size() - 1L).findFirst();
     }
 
     /** Returns the number of failures within the time window. */

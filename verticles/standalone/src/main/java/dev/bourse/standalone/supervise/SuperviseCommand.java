@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -68,7 +68,7 @@ public final class SuperviseCommand {
                     options.plan(),
                     new MemberProcesses(options.commands(), secrets, options.logs()),
                     RestartPolicy.Limits.DEFAULT,
-                    () -> ThreadLocalRandom.current().nextDouble(),
+                    new Random(),
                     new ConsoleEvents(out, Clock.SYSTEM, options.logs()),
                     new Liveness()::of,
                     PROBE_MILLIS);

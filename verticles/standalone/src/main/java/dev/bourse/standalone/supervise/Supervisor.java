@@ -10,8 +10,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import java.util.random.RandomGenerator;
 
 /**
  * Runs the processes of a plan. It starts the first process alone, so that the others can join it. It restarts
@@ -53,7 +53,7 @@ final class Supervisor {
             ClusterPlan plan,
             MemberProcesses processes,
             RestartPolicy.Limits limits,
-            DoubleSupplier random,
+            RandomGenerator random,
             ConsoleEvents events,
             Function<String, CompletableFuture<Boolean>> healthCheck,
             long probeMillis) {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -112,8 +113,8 @@ class SupervisorTest {
         Supervisor started = new Supervisor(
                 ClusterPlan.of(counts, Map.of(), -1, -1, -1),
                 processes(),
-                new RestartPolicy.Limits(10, 20, 0, deaths, 60_000),
-                () -> 0.5,
+                new RestartPolicy.Limits(10, 20, deaths, 60_000),
+                new Random(1),
                 events(),
                 management -> CompletableFuture.completedFuture(answering),
                 20);
