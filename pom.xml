@@ -18,6 +18,7 @@
     <module>database</module>
     <module>tables</module>
     <module>onnx</module>
+    <module>clients/java</module>
     <module>verticles/data</module>
     <module>verticles/state</module>
     <module>verticles/classification</module>
@@ -132,6 +133,7 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-tables</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-backtest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-onnx</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-data</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-state</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-classification</artifactId><version>${project.version}</version></dependency>

@@ -43,6 +43,10 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
+      <artifactId>bourse-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
       <artifactId>bourse-tables</artifactId>
     </dependency>
     <dependency>

@@ -83,6 +83,8 @@ spec:
               value: 0.0.0.0
             - name: BOURSE_GATEWAY_PORT
               value: "8090"
+            - name: BOURSE_GATEWAY_BINARY
+              value: "true"
             # The Ingress or Gateway in front of the Service terminates TLS.
             - name: BOURSE_GATEWAY_PLAIN
               value: "true"
@@ -107,6 +109,8 @@ spec:
               containerPort: 9080
             - name: http
               containerPort: 8090
+            - name: binary
+              containerPort: 8095
           startupProbe:
             httpGet:
               path: /health/live
@@ -199,6 +203,9 @@ spec:
     - name: http
       port: 80
       targetPort: http
+    - name: binary
+      port: 8095
+      targetPort: binary
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

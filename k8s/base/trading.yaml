@@ -133,6 +133,14 @@ spec:
     - ports:
         - protocol: TCP
           port: http
+    # The binary port has no TLS here, so only the namespaces of members reach it.
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              bourse-members: allowed
+      ports:
+        - protocol: TCP
+          port: binary
 ---
 apiVersion: v1
 kind: Service

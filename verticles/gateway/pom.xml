@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
+      <artifactId>bourse-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
       <artifactId>bourse-exchange-client</artifactId>
     </dependency>
     <dependency>

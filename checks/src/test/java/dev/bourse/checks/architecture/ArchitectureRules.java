@@ -231,6 +231,10 @@ final class ArchitectureRules {
                 root + ".launcher..",
                 root + ".database..",
                 root + ".tables.."));
+        if (group.equals("gateway")) {
+            // The protocol that it serves.
+            allowed.add(root + ".client..");
+        }
         if (CLIENTS.contains(group)) {
             allowed.addAll(exchange(EXCHANGE_CORE));
             allowed.addAll(exchange(EXCHANGE_CLIENT));

@@ -28,6 +28,7 @@ final class Packages {
             "exchange.request",
             // Writes snapshots to files on a thread of its own.
             "exchange.follow",
+            "client",
             "database",
             "tables",
             // Starts other servers as child processes.
@@ -85,6 +86,7 @@ final class Packages {
             "web.site",
             "web.stream",
             "gateway",
+            "gateway.binary",
             "gateway.service",
             "gateway.inprocess",
             "gateway.storage",

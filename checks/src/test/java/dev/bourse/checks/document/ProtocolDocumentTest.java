@@ -22,6 +22,9 @@ class ProtocolDocumentTest {
             Map.entry("uint16", 2),
             Map.entry("Symbol", 16),
             Map.entry("FreeText", 36),
+            Map.entry("Text64", 64),
+            Map.entry("Text256", 256),
+            Map.entry("OrderEvent", 88),
             Map.entry("OptionalInt", 4),
             Map.entry("OptionalLong", 8),
             Map.entry("Padding4", 4),
@@ -31,13 +34,14 @@ class ProtocolDocumentTest {
 
     @ParameterizedTest
     @CsvSource({
-        "exchange/core, core, core",
-        "exchange/core, sequencer, sequencer",
-        "marketdata, multicast, marketdata-multicast"
+        "verticles/exchange/core, core, core",
+        "verticles/exchange/core, sequencer, sequencer",
+        "clients/java, binary, exchange-binary",
+        "verticles/marketdata, multicast, marketdata-multicast"
     })
     @DisplayName("each message and enumeration of a schema has its table in docs/protocol")
-    void tables(String group, String schema, String name) throws Exception {
-        Path xml = Repository.root().resolve("verticles/" + group + "/src/main/resources/protocol/" + schema + ".xml");
+    void tables(String module, String schema, String name) throws Exception {
+        Path xml = Repository.root().resolve(module + "/src/main/resources/protocol/" + schema + ".xml");
         new GeneratedTables("docs/protocol/" + name + ".md", "<!-- Tables from " + schema + ".xml -->")
                 .assertEqual(tables(parse(xml)));
     }

@@ -140,6 +140,12 @@ public final class GatewayGroup implements Group {
         return port;
     }
 
+    /** The port of the binary gateway, 0 if it does not listen. */
+    public int binaryPort() {
+        GatewayServer deployed = server;
+        return deployed == null ? 0 : deployed.binaryPort();
+    }
+
     /** Returns true if clients on this machine can get a demo account, once the gateway is deployed. */
     public boolean hasDemo() {
         return demo;

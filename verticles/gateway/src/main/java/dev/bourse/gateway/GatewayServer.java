@@ -2,6 +2,8 @@ package dev.bourse.gateway;
 
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.binary.BinaryCalls;
+import dev.bourse.gateway.binary.BinaryServer;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;
@@ -44,7 +46,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.EventBus;
-import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -52,6 +53,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +77,7 @@ public final class GatewayServer extends VerticleBase {
     private @Nullable UserManagement identity;
     private @Nullable RateLimiter rates;
     private volatile int port;
+    private volatile int binaryPort;
 
     /**
      * The connection to the exchange.
@@ -111,6 +114,10 @@ public final class GatewayServer extends VerticleBase {
 
     int port() {
         return port;
+    }
+
+    int binaryPort() {
+        return binaryPort;
     }
 
     /** Changes the limits of calls. Thread-safe. */
@@ -171,22 +178,32 @@ public final class GatewayServer extends VerticleBase {
         AllowedOrigins origins = new AllowedOrigins(network::origins);
         GatewayApi rest =
                 new GatewayApi(calls, authentication, rateLimiter, guard, origins, clock, network.sizes(), telemetry);
-        Router router = Router.router(vertx);
+
         follow(service);
         vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> {
             guard.closeSlow();
             management.sessions().expire(clock.millis());
             socketServer.check();
         });
+        Router router = route(rest, contract, guard, socketServer, sockets);
+        BinaryCalls binary = new BinaryCalls(calls, service, accounts);
+        BinaryServer.Services shared = new BinaryServer.Services(
+                binary, service, events, authentication, rateLimiter, guard, clock, loginTimeout);
+        return management.start(service, firstPassword, socketServer::check).compose(started -> listen(router, shared));
+    }
+
+    private Router route(
+            GatewayApi rest, Contract contract, ConnectionGuard guard, SocketServer<Client> server, Sockets sockets) {
+        Router router = Router.router(vertx);
         rest.mount(
                 router,
                 vertx,
                 contract,
-                (request, address) -> socketServer.accept(request, connection -> {
+                (request, address) -> server.accept(request, connection -> {
                     guard.upgraded(request);
                     return sockets.open(connection, address);
                 }));
-        return management.start(service, firstPassword, socketServer::check).compose(started -> listen(router, guard));
+        return router;
     }
 
     /** Adds the calls for the shared configuration and the running system, and copies the market to Redis. */
@@ -238,7 +255,7 @@ public final class GatewayServer extends VerticleBase {
                 : Health.Status.down(applied + ", waiting for outputs from before the start");
     }
 
-    private Future<HttpServer> listen(Router router, ConnectionGuard guard) {
+    private Future<?> listen(Router router, BinaryServer.Services shared) {
         HttpServerOptions http = HttpListener.bounded(options.address())
                 .setMaxHeaderSize(options.network().maxHeader())
                 // ConnectionGuard closes idle connections.
@@ -251,10 +268,16 @@ public final class GatewayServer extends VerticleBase {
                 .setHttp2ClearTextEnabled(false)
                 .setUseAlpn(false);
         HttpListener listener =
-                new HttpListener(vertx, "gateway", http).clock(clock).connections(guard::connected);
-        options.tls()
-                .ifPresent(files ->
-                        listener.certificate(new Certificate(vertx, files.certificate(), files.key(), telemetry)));
-        return listener.start(router).onSuccess(server -> port = server.actualPort());
+                new HttpListener(vertx, "gateway", http).clock(clock).connections(shared.guard()::connected);
+        Optional<Certificate> certificate =
+                options.tls().map(files -> new Certificate(vertx, files.certificate(), files.key(), telemetry));
+        certificate.ifPresent(listener::certificate);
+        Future<?> started = listener.start(router).onSuccess(server -> port = server.actualPort());
+        OptionalInt binary = options.network().binaryPort();
+        return binary.isEmpty()
+                ? started
+                : started.compose(server -> new BinaryServer(context, shared, telemetry)
+                                .listen(options.address().withPort(binary.getAsInt()), certificate))
+                        .onSuccess(actual -> binaryPort = actual);
     }
 }

@@ -9,6 +9,7 @@ import dev.bourse.shared.http.Origin;
 import dev.bourse.shared.http.TrustedProxies;
 import dev.bourse.shared.http.limit.AddressRules;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * The limits of connections and requests.
@@ -20,19 +21,22 @@ import java.util.List;
  * @param origins {@code gateway.allowed-origins}: origins whose pages may use the gateway
  * @param sizes {@code gateway.max-body}, {@code gateway.max-document}: bytes of a body and of a KYC document
  * @param maxHeader {@code gateway.max-header}: bytes of all headers
+ * @param binaryPort {@code gateway.binary-port}, empty without {@code gateway.binary}
  */
 public record NetworkOptions(
         ConnectionGuard.Limits connections,
         RateLimiter.Limits rates,
         List<Origin> origins,
         GatewayApi.Sizes sizes,
-        int maxHeader) {
+        int maxHeader,
+        OptionalInt binaryPort) {
 
     public NetworkOptions {
         origins = List.copyOf(origins);
     }
 
     static NetworkOptions from(Settings settings) {
+        int binaryPort = settings.integer("gateway.binary-port", 8_095, 0, 65_535);
         return new NetworkOptions(
                 new ConnectionGuard.Limits(
                         new AddressRules(
@@ -48,7 +52,8 @@ public record NetworkOptions(
                 new GatewayApi.Sizes(
                         settings.integer("gateway.max-body", 16_384, 256, 1_048_576),
                         settings.integer("gateway.max-document", 2_000_000, 1_000, 10_000_000)),
-                settings.integer("gateway.max-header", 8_192, 1_024, 65_536));
+                settings.integer("gateway.max-header", 8_192, 1_024, 65_536),
+                settings.flag("gateway.binary", false) ? OptionalInt.of(binaryPort) : OptionalInt.empty());
     }
 
     /** Reads the limits that can change while the gateway runs. */

@@ -95,6 +95,10 @@ final class TestGateway implements AutoCloseable {
         return gateway;
     }
 
+    int binaryPort() {
+        return group.binaryPort();
+    }
+
     int port() {
         return processPort == 0 ? group.port() : processPort;
     }

@@ -83,7 +83,7 @@ public final class AccountAccess {
     }
 
     /** An order of an account. Orders of other accounts look like unknown ones. */
-    Order order(int account, OrderReference name) {
+    public Order order(int account, OrderReference name) {
         return exchange.model()
                 .account(account)
                 .flatMap(name::in)

@@ -1,0 +1,47 @@
+package dev.bourse.client;
+
+import dev.bourse.client.protocol.LogonEncoder;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.Base64;
+import java.util.UUID;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** An API key with its secret, as {@code POST /v1/key} returns them. */
+public record ApiCredentials(String key, String secret) {
+
+    /** A logon is signed like a REST request with this method, {@link #TARGET} and no body. */
+    public static final String METHOD = "LOGON";
+
+    /** The target in the signature of a logon. */
+    public static final String TARGET = "binary";
+
+    private static final String ALGORITHM = "HmacSHA256";
+    private static final String SHA_256_OF_NO_BODY = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
+
+    /** Writes the key, the time, a new nonce and their signature into a logon. The secret is never sent. */
+    public LogonEncoder sign(LogonEncoder logon, long nowMillis) {
+        String nonce = UUID.randomUUID().toString();
+        String text = String.join("\n", METHOD, TARGET, String.valueOf(nowMillis), nonce, SHA_256_OF_NO_BODY);
+        return logon.key(key)
+                .timestamp(nowMillis)
+                .nonce(nonce)
+                .signature(Base64.getUrlEncoder().withoutPadding().encodeToString(hmac(text)));
+    }
+
+    @Override
+    public String toString() {
+        return "ApiCredentials[" + key + "]";
+    }
+
+    private byte[] hmac(String text) {
+        try {
+            Mac mac = Mac.getInstance(ALGORITHM);
+            mac.init(new SecretKeySpec(Base64.getUrlDecoder().decode(secret), ALGORITHM));
+            return mac.doFinal(text.getBytes(StandardCharsets.US_ASCII));
+        } catch (GeneralSecurityException missing) {
+            throw new IllegalStateException("every Java has " + ALGORITHM, missing);
+        }
+    }
+}

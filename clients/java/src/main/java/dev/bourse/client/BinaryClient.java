@@ -1,0 +1,194 @@
+package dev.bourse.client;
+
+import dev.bourse.client.protocol.CancelOrderEncoder;
+import dev.bourse.client.protocol.CancelOrdersEncoder;
+import dev.bourse.client.protocol.ConfirmedDecoder;
+import dev.bourse.client.protocol.HeartbeatDecoder;
+import dev.bourse.client.protocol.HeartbeatEncoder;
+import dev.bourse.client.protocol.LogonEncoder;
+import dev.bourse.client.protocol.LogoutDecoder;
+import dev.bourse.client.protocol.MessageHeaderDecoder;
+import dev.bourse.client.protocol.MessageHeaderEncoder;
+import dev.bourse.client.protocol.OrderAcceptedDecoder;
+import dev.bourse.client.protocol.OrderCancelledDecoder;
+import dev.bourse.client.protocol.OrderEventDecoder;
+import dev.bourse.client.protocol.OrderExecutedDecoder;
+import dev.bourse.client.protocol.OrderReplacedDecoder;
+import dev.bourse.client.protocol.OrderTriggeredDecoder;
+import dev.bourse.client.protocol.PlaceOrderEncoder;
+import dev.bourse.client.protocol.RejectedDecoder;
+import dev.bourse.client.protocol.ReplaceOrderEncoder;
+import dev.bourse.client.protocol.SubscribeEncoder;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.function.Consumer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * A connection to the binary gateway. Any thread can send requests. Each returns the id that its answer repeats, and
+ * fields that you do not set are absent. One thread must call {@link #receive} in a loop, which also keeps the
+ * connection alive.
+ */
+public final class BinaryClient implements AutoCloseable {
+
+    /** Subscribes to new events only. */
+    public static final long NEW_EVENTS = -1;
+
+    private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
+    private static final int MAX_REQUEST = 256;
+    private static final int TIMEOUT_SECONDS = 10;
+
+    private final Socket socket;
+    private final DataInputStream input;
+    private final UnsafeBuffer sent = new UnsafeBuffer(new byte[MAX_REQUEST]);
+    private final UnsafeBuffer received = new UnsafeBuffer(new byte[HEADER + 0xFFFF]);
+    private final MessageHeaderEncoder sentHeader = new MessageHeaderEncoder();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private long requestId;
+    private volatile long subscription = -1;
+    private volatile long sequence = NEW_EVENTS;
+
+    /** @param socket a connected socket, with or without TLS. If it has no timeout, it gets one of 10 s */
+    public BinaryClient(Socket socket) throws IOException {
+        this.socket = socket;
+        socket.setTcpNoDelay(true);
+        if (socket.getSoTimeout() == 0) {
+            socket.setSoTimeout(TIMEOUT_SECONDS * 1_000);
+        }
+        input = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+    }
+
+    /** Logs on, see {@link ApiCredentials#sign}. Other requests can follow at once. */
+    public synchronized long logOn(Consumer<LogonEncoder> fields) throws IOException {
+        fields.accept(new LogonEncoder()
+                .wrapAndApplyHeader(cleared(), 0, sentHeader)
+                .requestId(++requestId)
+                .timeoutSeconds(TIMEOUT_SECONDS));
+        return send(LogonEncoder.BLOCK_LENGTH);
+    }
+
+    /** Requests the events after the {@link #sequence} of an earlier connection, or {@link #NEW_EVENTS}. */
+    public synchronized long subscribe(long after) throws IOException {
+        subscription = ++requestId;
+        sequence = after;
+        new SubscribeEncoder()
+                .wrapAndApplyHeader(cleared(), 0, sentHeader)
+                .requestId(requestId)
+                .after(after);
+        return send(SubscribeEncoder.BLOCK_LENGTH);
+    }
+
+    /** Places an order. */
+    public synchronized long place(Consumer<PlaceOrderEncoder> fields) throws IOException {
+        fields.accept(new PlaceOrderEncoder()
+                .wrapAndApplyHeader(cleared(), 0, sentHeader)
+                .requestId(++requestId));
+        return send(PlaceOrderEncoder.BLOCK_LENGTH);
+    }
+
+    /** Changes an order. */
+    public synchronized long replace(Consumer<ReplaceOrderEncoder> fields) throws IOException {
+        fields.accept(new ReplaceOrderEncoder()
+                .wrapAndApplyHeader(cleared(), 0, sentHeader)
+                .requestId(++requestId));
+        return send(ReplaceOrderEncoder.BLOCK_LENGTH);
+    }
+
+    /** Cancels an order. */
+    public synchronized long cancel(Consumer<CancelOrderEncoder> fields) throws IOException {
+        fields.accept(new CancelOrderEncoder()
+                .wrapAndApplyHeader(cleared(), 0, sentHeader)
+                .requestId(++requestId));
+        return send(CancelOrderEncoder.BLOCK_LENGTH);
+    }
+
+    /** Cancels all orders of an account, or those in one instrument. */
+    public synchronized long cancelAll(Consumer<CancelOrdersEncoder> fields) throws IOException {
+        fields.accept(new CancelOrdersEncoder()
+                .wrapAndApplyHeader(cleared(), 0, sentHeader)
+                .requestId(++requestId));
+        return send(CancelOrdersEncoder.BLOCK_LENGTH);
+    }
+
+    /** The listener has handled all events up to this sequence. */
+    public long sequence() {
+        return sequence;
+    }
+
+    /**
+     * Waits for one message and handles it. The gateway sends at least one each second.
+     *
+     * @throws IOException if the connection has ended, with the gateway's reason if it gave one
+     */
+    public void receive(BinaryListener listener) throws IOException {
+        input.readFully(received.byteArray(), 0, HEADER);
+        if (header.wrap(received, 0).schemaId() != MessageHeaderDecoder.SCHEMA_ID) {
+            throw new IOException(socket.getRemoteSocketAddress() + " is not a binary gateway, or it needs TLS");
+        }
+        input.readFully(received.byteArray(), HEADER, header.blockLength());
+        switch (header.templateId()) {
+            case HeartbeatDecoder.TEMPLATE_ID -> sendHeartbeat();
+            case ConfirmedDecoder.TEMPLATE_ID -> {
+                ConfirmedDecoder confirmed = new ConfirmedDecoder().wrapAndApplyHeader(received, 0, header);
+                if (confirmed.requestId() == subscription) {
+                    sequence = confirmed.sequence();
+                }
+                listener.onConfirmed(confirmed);
+            }
+            case RejectedDecoder.TEMPLATE_ID ->
+                listener.onRejected(new RejectedDecoder().wrapAndApplyHeader(received, 0, header));
+            case LogoutDecoder.TEMPLATE_ID -> {
+                LogoutDecoder logout = new LogoutDecoder().wrapAndApplyHeader(received, 0, header);
+                throw new EOFException(logout.reason() + ": " + logout.detail());
+            }
+            default -> receiveEvent(listener);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+
+    private void receiveEvent(BinaryListener listener) {
+        switch (header.templateId()) {
+            case OrderAcceptedDecoder.TEMPLATE_ID ->
+                listener.onAccepted(new OrderAcceptedDecoder().wrapAndApplyHeader(received, 0, header));
+            case OrderExecutedDecoder.TEMPLATE_ID ->
+                listener.onExecuted(new OrderExecutedDecoder().wrapAndApplyHeader(received, 0, header));
+            case OrderReplacedDecoder.TEMPLATE_ID ->
+                listener.onReplaced(new OrderReplacedDecoder().wrapAndApplyHeader(received, 0, header));
+            case OrderCancelledDecoder.TEMPLATE_ID ->
+                listener.onCancelled(new OrderCancelledDecoder().wrapAndApplyHeader(received, 0, header));
+            case OrderTriggeredDecoder.TEMPLATE_ID ->
+                listener.onTriggered(new OrderTriggeredDecoder().wrapAndApplyHeader(received, 0, header));
+            default -> {
+                // A message of a later version.
+                return;
+            }
+        }
+        sequence = new OrderEventDecoder().wrap(received, HEADER).sequence();
+    }
+
+    private synchronized void sendHeartbeat() {
+        new HeartbeatEncoder().wrapAndApplyHeader(cleared(), 0, sentHeader);
+        try {
+            send(HeartbeatEncoder.BLOCK_LENGTH);
+        } catch (IOException ended) {
+            // The messages that have arrived come first. The read after them fails.
+        }
+    }
+
+    private UnsafeBuffer cleared() {
+        sent.setMemory(0, MAX_REQUEST, (byte) 0);
+        return sent;
+    }
+
+    private long send(int blockLength) throws IOException {
+        socket.getOutputStream().write(sent.byteArray(), 0, HEADER + blockLength);
+        return requestId;
+    }
+}

@@ -1,0 +1,34 @@
+package dev.bourse.client;
+
+import dev.bourse.client.protocol.ConfirmedDecoder;
+import dev.bourse.client.protocol.OrderAcceptedDecoder;
+import dev.bourse.client.protocol.OrderCancelledDecoder;
+import dev.bourse.client.protocol.OrderExecutedDecoder;
+import dev.bourse.client.protocol.OrderReplacedDecoder;
+import dev.bourse.client.protocol.OrderTriggeredDecoder;
+import dev.bourse.client.protocol.RejectedDecoder;
+
+/** Receives the messages of the gateway. A message is valid only during the call. */
+public interface BinaryListener {
+
+    /** A request was executed. */
+    default void onConfirmed(ConfirmedDecoder message) {}
+
+    /** A request failed. */
+    default void onRejected(RejectedDecoder message) {}
+
+    /** The exchange accepted an order. */
+    default void onAccepted(OrderAcceptedDecoder message) {}
+
+    /** An order traded. */
+    default void onExecuted(OrderExecutedDecoder message) {}
+
+    /** The prices or the quantity of an order changed. */
+    default void onReplaced(OrderReplacedDecoder message) {}
+
+    /** The open part of an order was cancelled. */
+    default void onCancelled(OrderCancelledDecoder message) {}
+
+    /** The market reached the stop price of an order. */
+    default void onTriggered(OrderTriggeredDecoder message) {}
+}

@@ -1,0 +1,187 @@
+<?xml version="1.0" encoding="UTF-8" standalone="yes"?>
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
+                   package="dev.bourse.client.protocol"
+                   id="22"
+                   version="0"
+                   semanticVersion="0.1"
+                   description="Order entry over TCP: requests, answers and sequenced events"
+                   byteOrder="littleEndian">
+    <types>
+        <composite name="messageHeader" description="Precedes every message">
+            <type name="blockLength" primitiveType="uint16"/>
+            <type name="templateId" primitiveType="uint16"/>
+            <type name="schemaId" primitiveType="uint16"/>
+            <type name="version" primitiveType="uint16"/>
+        </composite>
+        <type name="Symbol" primitiveType="char" length="16" characterEncoding="US-ASCII" description="Padded with zero bytes"/>
+        <type name="FreeText" primitiveType="char" length="36" characterEncoding="US-ASCII" description="Padded with zero bytes"/>
+        <type name="Text64" primitiveType="char" length="64" characterEncoding="US-ASCII" description="Padded with zero bytes"/>
+        <type name="Text256" primitiveType="char" length="256" characterEncoding="US-ASCII" description="Padded with zero bytes"/>
+        <enum name="Flag" encodingType="uint8">
+            <validValue name="NO">0</validValue>
+            <validValue name="YES">1</validValue>
+        </enum>
+        <enum name="Side" encodingType="uint8">
+            <validValue name="BUY">1</validValue>
+            <validValue name="SELL">2</validValue>
+        </enum>
+        <enum name="OrderType" encodingType="uint8">
+            <validValue name="LIMIT" description="Trades at its price or better">1</validValue>
+            <validValue name="MARKET" description="Trades at any price inside the collar">2</validValue>
+            <validValue name="STOP" description="Becomes a market order at its stop price">3</validValue>
+            <validValue name="STOP_LIMIT" description="Becomes a limit order at its stop price">4</validValue>
+            <validValue name="OCO" description="A limit order and a stop order, of which one cancels the other">5</validValue>
+        </enum>
+        <enum name="TimeInForce" encodingType="uint8">
+            <validValue name="DEFAULT" description="IOC for market and stop orders, otherwise GTC">0</validValue>
+            <validValue name="GTC" description="Until cancelled">1</validValue>
+            <validValue name="DAY" description="Until the day ends">2</validValue>
+            <validValue name="GTD" description="Until expireTime">3</validValue>
+            <validValue name="IOC" description="Trades at once, and the rest is cancelled">4</validValue>
+            <validValue name="FOK" description="Trades completely and at once, or is rejected">5</validValue>
+            <validValue name="FOK_BUDGET" description="As FOK, with funds as its limit">6</validValue>
+        </enum>
+        <enum name="SelfTradePrevention" encodingType="uint8">
+            <validValue name="CANCEL_RESTING">0</validValue>
+            <validValue name="CANCEL_INCOMING">1</validValue>
+            <validValue name="CANCEL_BOTH">2</validValue>
+        </enum>
+        <enum name="Liquidity" encodingType="uint8">
+            <validValue name="MAKER" description="The order rested in the book">0</validValue>
+            <validValue name="TAKER" description="The order traded on arrival">1</validValue>
+            <validValue name="AUCTION" description="The order traded in an auction">2</validValue>
+            <validValue name="ALLOCATION" description="A firm moved an execution between accounts">3</validValue>
+        </enum>
+        <enum name="LogoutReason" encodingType="uint8">
+            <validValue name="MALFORMED" description="The header of a message is wrong">0</validValue>
+            <validValue name="NOT_LOGGED_ON" description="The logon failed, came too late, or was not the first message">1</validValue>
+            <validValue name="KEY_ENDED" description="The key expired or was revoked, or the user was disabled">2</validValue>
+            <validValue name="SILENT" description="No message arrived within the timeout">3</validValue>
+            <validValue name="FLOODING" description="More than 1,000 heartbeats or requests above the rate limit in a second">4</validValue>
+            <validValue name="TOO_SLOW" description="The gateway no longer has the next events">5</validValue>
+        </enum>
+        <composite name="OrderEvent" description="Begins every event">
+            <type name="sequence" primitiveType="int64" description="Number of the exchange's output"/>
+            <type name="time" primitiveType="int64" description="Microseconds since 1970 UTC"/>
+            <type name="orderId" primitiveType="int64"/>
+            <type name="account" primitiveType="int32"/>
+            <ref name="symbol" type="Symbol"/>
+            <ref name="clientOrderId" type="FreeText"/>
+            <ref name="side" type="Side"/>
+            <type name="padding" primitiveType="uint8" length="7"/>
+        </composite>
+    </types>
+    <sbe:message name="Logon" id="1" description="The first request of a connection">
+        <field name="requestId" id="1" type="int64" description="Any number. The answer repeats it"/>
+        <field name="timestamp" id="2" type="int64" description="Milliseconds since 1970 UTC"/>
+        <field name="key" id="3" type="Text64" description="Id of an API key"/>
+        <field name="nonce" id="4" type="Text64" description="8 to 64 letters, digits, - and _, never used before"/>
+        <field name="signature" id="5" type="Text64" description="HMAC-SHA256 in base64url without padding"/>
+        <field name="timeoutSeconds" id="6" type="uint16" description="Longest time without a message from you, 5 to 300"/>
+        <field name="cancelOnDisconnect" id="7" type="Flag" description="YES cancels the orders of this connection when it ends"/>
+    </sbe:message>
+    <sbe:message name="Subscribe" id="2" description="Requests the events of your account, or of all accounts of your firm. It replaces an earlier subscription">
+        <field name="requestId" id="1" type="int64" description="Any number. The answer repeats it"/>
+        <field name="after" id="2" type="int64" description="Sequence of the last event that you have, or -1 for new events only"/>
+    </sbe:message>
+    <sbe:message name="PlaceOrder" id="3" description="Places an order. The fields are those of POST /v1/order">
+        <field name="requestId" id="1" type="int64" description="Any number. The answer repeats it"/>
+        <field name="price" id="2" type="int64" description="Limit in ticks"/>
+        <field name="quantity" id="3" type="int64" description="Lots"/>
+        <field name="stopPrice" id="4" type="int64" description="Ticks"/>
+        <field name="displayQuantity" id="5" type="int64" description="Lots that the book shows"/>
+        <field name="minimumQuantity" id="6" type="int64" description="Lots that must trade at once"/>
+        <field name="expireTime" id="7" type="int64" description="Microseconds since 1970 UTC, for GTD"/>
+        <field name="funds" id="8" type="int64" description="Quote units: highest cost of a market buy, or the budget"/>
+        <field name="amount" id="9" type="int64" description="Quote units to trade for, in place of a quantity"/>
+        <field name="stopLimitPrice" id="10" type="int64" description="Ticks: limit of an OCO order after its stop price"/>
+        <field name="trailingDistance" id="11" type="int64" description="Ticks by which a stop follows the best price"/>
+        <field name="takeProfitPrice" id="12" type="int64" description="Ticks: price at which the bought shares are offered"/>
+        <field name="stopLossPrice" id="13" type="int64" description="Ticks: stop price at which the bought shares are sold"/>
+        <field name="stopLossLimitPrice" id="14" type="int64" description="Ticks: limit of the sale after stopLossPrice"/>
+        <field name="trailingBps" id="15" type="int32" description="Trailing distance in basis points"/>
+        <field name="account" id="16" type="int32" description="Account of a customer, 0 for your own"/>
+        <field name="symbol" id="17" type="Symbol" description="The instrument"/>
+        <field name="clientOrderId" id="18" type="FreeText" description="Your id of the order. With it, you can send the order again safely"/>
+        <field name="side" id="19" type="Side" description="Buy or sell"/>
+        <field name="orderType" id="20" type="OrderType" description="The type"/>
+        <field name="timeInForce" id="21" type="TimeInForce" description="How long the order stays open"/>
+        <field name="selfTradePrevention" id="22" type="SelfTradePrevention" description="Order to cancel if both are of one account"/>
+        <field name="postOnly" id="23" type="Flag" description="YES rejects an order that would trade at once"/>
+    </sbe:message>
+    <sbe:message name="ReplaceOrder" id="4" description="Changes an order whose placement was confirmed">
+        <field name="requestId" id="1" type="int64" description="Any number. The answer repeats it"/>
+        <field name="orderId" id="2" type="int64" description="The order, or 0 to use clientOrderId"/>
+        <field name="price" id="3" type="int64" description="New limit in ticks"/>
+        <field name="quantity" id="4" type="int64" description="New total in lots, with the filled part"/>
+        <field name="stopPrice" id="5" type="int64" description="New stop price in ticks"/>
+        <field name="account" id="6" type="int32" description="Account of a customer, 0 for your own"/>
+        <field name="clientOrderId" id="7" type="FreeText" description="Your id of the order, if orderId is 0"/>
+    </sbe:message>
+    <sbe:message name="CancelOrder" id="5" description="Cancels an order">
+        <field name="requestId" id="1" type="int64" description="Any number. The answer repeats it"/>
+        <field name="orderId" id="2" type="int64" description="The order, or 0 to use clientOrderId"/>
+        <field name="account" id="3" type="int32" description="Account of a customer, 0 for your own"/>
+        <field name="clientOrderId" id="4" type="FreeText" description="Your id of the order, if orderId is 0"/>
+    </sbe:message>
+    <sbe:message name="CancelOrders" id="6" description="Cancels all orders of an account">
+        <field name="requestId" id="1" type="int64" description="Any number. The answer repeats it"/>
+        <field name="account" id="2" type="int32" description="Account of a customer, 0 for your own"/>
+        <field name="symbol" id="3" type="Symbol" description="Only in this instrument, empty for all"/>
+    </sbe:message>
+    <sbe:message name="Heartbeat" id="10" description="The gateway sends it each second. Send one if you have nothing else to send">
+        <field name="time" id="1" type="int64" description="Microseconds since 1970 UTC. A client may send 0"/>
+    </sbe:message>
+    <sbe:message name="Confirmed" id="11" description="Answer: the request was executed, and its result is committed">
+        <field name="requestId" id="1" type="int64" description="As in the request"/>
+        <field name="sequence" id="2" type="int64" description="Sequence of its last change. For Subscribe, the sequence after which events follow"/>
+        <field name="orderId" id="3" type="int64" description="The order, 0 for other requests"/>
+        <field name="cancelledOrders" id="4" type="int32" description="Number of orders, for CancelOrders"/>
+        <field name="repeated" id="5" type="Flag" description="YES if the order was placed before"/>
+    </sbe:message>
+    <sbe:message name="Rejected" id="12" description="Answer: the request failed. Only with the code unknown-outcome, it may have been executed">
+        <field name="requestId" id="1" type="int64" description="As in the request"/>
+        <field name="status" id="2" type="uint16" description="HTTP status of the error"/>
+        <field name="retryAfter" id="3" type="uint16" description="Seconds to wait, 0 if unknown"/>
+        <field name="code" id="4" type="FreeText" description="Error code, such as insufficient-funds"/>
+        <field name="field" id="5" type="FreeText" description="The wrong field, or empty"/>
+        <field name="detail" id="6" type="Text256" description="Explanation for people"/>
+    </sbe:message>
+    <sbe:message name="Logout" id="13" description="The last message before the gateway closes a connection">
+        <field name="reason" id="1" type="LogoutReason" description="The cause"/>
+        <field name="detail" id="2" type="Text256" description="Explanation for people"/>
+    </sbe:message>
+    <sbe:message name="OrderAccepted" id="20" description="Event: the exchange accepted an order">
+        <field name="order" id="1" type="OrderEvent" description="The event and its order"/>
+        <field name="price" id="2" type="int64" description="Limit in ticks, 0 for none"/>
+        <field name="quantity" id="3" type="int64" description="Lots"/>
+        <field name="stopPrice" id="4" type="int64" description="Ticks, 0 for none"/>
+    </sbe:message>
+    <sbe:message name="OrderExecuted" id="21" description="Event: an order traded">
+        <field name="order" id="1" type="OrderEvent" description="The event and its order"/>
+        <field name="matchId" id="2" type="int64" description="The same for both sides, and in market data"/>
+        <field name="price" id="3" type="int64" description="Ticks"/>
+        <field name="quantity" id="4" type="int64" description="Lots"/>
+        <field name="remaining" id="5" type="int64" description="Lots that stay open"/>
+        <field name="value" id="6" type="int64" description="Quote units without the fee"/>
+        <field name="fee" id="7" type="int64" description="Quote units"/>
+        <field name="liquidity" id="8" type="Liquidity" description="How the order traded"/>
+    </sbe:message>
+    <sbe:message name="OrderReplaced" id="22" description="Event: the prices or the quantity of an order changed">
+        <field name="order" id="1" type="OrderEvent" description="The event and its order"/>
+        <field name="price" id="2" type="int64" description="Limit in ticks, 0 for none"/>
+        <field name="quantity" id="3" type="int64" description="Total in lots"/>
+        <field name="stopPrice" id="4" type="int64" description="Ticks, 0 if the order does not wait for one"/>
+        <field name="remaining" id="5" type="int64" description="Lots that stay open"/>
+        <field name="keptPriority" id="6" type="Flag" description="YES if the order kept its place"/>
+        <field name="automatic" id="7" type="Flag" description="YES if the exchange made the change"/>
+    </sbe:message>
+    <sbe:message name="OrderCancelled" id="23" description="Event: the open part of an order was cancelled">
+        <field name="order" id="1" type="OrderEvent" description="The event and its order"/>
+        <field name="quantity" id="2" type="int64" description="Cancelled lots"/>
+        <field name="reason" id="3" type="FreeText" description="As in REST, such as requested or disconnected"/>
+    </sbe:message>
+    <sbe:message name="OrderTriggered" id="24" description="Event: the market reached the stop price of an order">
+        <field name="order" id="1" type="OrderEvent" description="The event and its order"/>
+    </sbe:message>
+</sbe:messageSchema>

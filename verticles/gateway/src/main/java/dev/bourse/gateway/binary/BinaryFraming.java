@@ -1,0 +1,87 @@
+package dev.bourse.gateway.binary;
+
+import dev.bourse.client.protocol.CancelOrderDecoder;
+import dev.bourse.client.protocol.CancelOrdersDecoder;
+import dev.bourse.client.protocol.HeartbeatDecoder;
+import dev.bourse.client.protocol.LogonDecoder;
+import dev.bourse.client.protocol.MessageHeaderDecoder;
+import dev.bourse.client.protocol.PlaceOrderDecoder;
+import dev.bourse.client.protocol.ReplaceOrderDecoder;
+import dev.bourse.client.protocol.SubscribeDecoder;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.parsetools.RecordParser;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Cuts the bytes of a connection into requests. After a wrong header, it ignores all further bytes. */
+public final class BinaryFraming {
+
+    private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
+    /** Later versions can append fields to a message. */
+    private static final int MAX_BLOCK = 1_024;
+
+    private final RecordParser parser;
+    private final FrameListener listener;
+    private final Consumer<String> malformed;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+
+    /** Receives complete requests. */
+    @FunctionalInterface
+    public interface FrameListener {
+        /** @param block the message without its header, at least as long as its template */
+        void onRequest(int template, DirectBuffer block);
+    }
+
+    /** @param malformed called once with the fault of a header */
+    public BinaryFraming(RecordParser parser, FrameListener listener, Consumer<String> malformed) {
+        this.parser = parser;
+        this.listener = listener;
+        this.malformed = malformed;
+    }
+
+    /** Begins to read, with the header of a request. */
+    public void start() {
+        parser.fixedSizeMode(HEADER);
+        parser.handler(this::onHeader);
+    }
+
+    private void onHeader(Buffer bytes) {
+        header.wrap(new UnsafeBuffer(bytes.getBytes()), 0);
+        int shortest = blockLength(header.templateId());
+        if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID) {
+            fail("schemaId " + header.schemaId() + " is not allowed, allowed is " + MessageHeaderDecoder.SCHEMA_ID);
+        } else if (shortest == 0) {
+            fail("templateId " + header.templateId() + " is not allowed, allowed are 1 to 6 and 10");
+        } else if (header.blockLength() < shortest || header.blockLength() > MAX_BLOCK) {
+            fail("blockLength %d is not allowed, allowed are %d to %d"
+                    .formatted(header.blockLength(), shortest, MAX_BLOCK));
+        } else {
+            parser.fixedSizeMode(header.blockLength());
+            parser.handler(this::onBlock);
+        }
+    }
+
+    private void onBlock(Buffer bytes) {
+        start();
+        listener.onRequest(header.templateId(), new UnsafeBuffer(bytes.getBytes()));
+    }
+
+    private void fail(String fault) {
+        parser.handler(ignored -> {});
+        malformed.accept(fault);
+    }
+
+    private static int blockLength(int template) {
+        return switch (template) {
+            case LogonDecoder.TEMPLATE_ID -> LogonDecoder.BLOCK_LENGTH;
+            case SubscribeDecoder.TEMPLATE_ID -> SubscribeDecoder.BLOCK_LENGTH;
+            case PlaceOrderDecoder.TEMPLATE_ID -> PlaceOrderDecoder.BLOCK_LENGTH;
+            case ReplaceOrderDecoder.TEMPLATE_ID -> ReplaceOrderDecoder.BLOCK_LENGTH;
+            case CancelOrderDecoder.TEMPLATE_ID -> CancelOrderDecoder.BLOCK_LENGTH;
+            case CancelOrdersDecoder.TEMPLATE_ID -> CancelOrdersDecoder.BLOCK_LENGTH;
+            case HeartbeatDecoder.TEMPLATE_ID -> HeartbeatDecoder.BLOCK_LENGTH;
+            default -> 0;
+        };
+    }
+}

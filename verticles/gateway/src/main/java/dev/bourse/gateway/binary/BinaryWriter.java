@@ -1,0 +1,174 @@
+package dev.bourse.gateway.binary;
+
+import dev.bourse.client.protocol.ConfirmedEncoder;
+import dev.bourse.client.protocol.Flag;
+import dev.bourse.client.protocol.HeartbeatEncoder;
+import dev.bourse.client.protocol.Liquidity;
+import dev.bourse.client.protocol.LogoutEncoder;
+import dev.bourse.client.protocol.LogoutReason;
+import dev.bourse.client.protocol.MessageHeaderEncoder;
+import dev.bourse.client.protocol.OrderAcceptedEncoder;
+import dev.bourse.client.protocol.OrderCancelledEncoder;
+import dev.bourse.client.protocol.OrderEventEncoder;
+import dev.bourse.client.protocol.OrderExecutedEncoder;
+import dev.bourse.client.protocol.OrderReplacedEncoder;
+import dev.bourse.client.protocol.OrderTriggeredEncoder;
+import dev.bourse.client.protocol.RejectedEncoder;
+import dev.bourse.client.protocol.Side;
+import dev.bourse.gateway.model.AccountEvent;
+import dev.bourse.gateway.model.Order;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.shared.http.problem.Problem;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.util.Objects;
+import org.agrona.ExpandableArrayBuffer;
+
+/** Encodes the messages for one connection, and collects them for one write. */
+public final class BinaryWriter {
+
+    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final Runnable firstMessage;
+    private int length;
+
+    /** @param firstMessage called before the first message after each {@link #take} */
+    public BinaryWriter(Runnable firstMessage) {
+        this.firstMessage = firstMessage;
+    }
+
+    /** Removes and returns the collected messages. */
+    public Buffer take() {
+        Buffer bytes = Buffer.buffer(length).appendBytes(buffer.byteArray(), 0, length);
+        buffer.setMemory(0, length, (byte) 0);
+        length = 0;
+        return bytes;
+    }
+
+    int length() {
+        return length;
+    }
+
+    /** Adds the answer to a request, from the body of the REST API's reply. */
+    public void confirmed(long requestId, JsonObject reply) {
+        new ConfirmedEncoder()
+                .wrapAndApplyHeader(buffer, append(ConfirmedEncoder.BLOCK_LENGTH), header)
+                .requestId(requestId)
+                .sequence(reply.getLong("sequence", 0L))
+                .orderId(Long.parseLong(reply.getString("id", "0")))
+                .cancelledOrders(reply.getInteger("cancelledOrders", 0))
+                .repeated(flag(reply.containsKey("repeated")));
+    }
+
+    void rejected(long requestId, Problem problem) {
+        new RejectedEncoder()
+                .wrapAndApplyHeader(buffer, append(RejectedEncoder.BLOCK_LENGTH), header)
+                .requestId(requestId)
+                .status(problem.code().status())
+                .retryAfter(Math.clamp(problem.retryAfterSeconds(), 0, RejectedEncoder.retryAfterMaxValue()))
+                .code(problem.code().word())
+                .field(cut(Objects.requireNonNullElse(problem.field(), ""), RejectedEncoder.fieldLength()))
+                .detail(cut(problem.detail(), RejectedEncoder.detailLength()));
+    }
+
+    void heartbeat(long timeMicros) {
+        new HeartbeatEncoder()
+                .wrapAndApplyHeader(buffer, append(HeartbeatEncoder.BLOCK_LENGTH), header)
+                .time(timeMicros);
+    }
+
+    void logout(LogoutReason reason, String detail) {
+        new LogoutEncoder()
+                .wrapAndApplyHeader(buffer, append(LogoutEncoder.BLOCK_LENGTH), header)
+                .reason(reason)
+                .detail(cut(detail, LogoutEncoder.detailLength()));
+    }
+
+    void event(AccountEvent event) {
+        switch (event) {
+            case AccountEvent.Accepted accepted -> accepted(accepted);
+            case AccountEvent.Executed executed -> executed(executed);
+            case AccountEvent.Replaced replaced -> replaced(replaced);
+            case AccountEvent.Cancelled cancelled -> cancelled(cancelled);
+            case AccountEvent.Triggered triggered -> triggered(triggered);
+        }
+    }
+
+    private void accepted(AccountEvent.Accepted event) {
+        OrderAcceptedEncoder message = new OrderAcceptedEncoder()
+                .wrapAndApplyHeader(buffer, append(OrderAcceptedEncoder.BLOCK_LENGTH), header);
+        describe(event, message.order());
+        message.price(event.price())
+                .quantity(event.quantity())
+                .stopPrice(event.order().firstStopPrice());
+    }
+
+    private void executed(AccountEvent.Executed event) {
+        OrderExecutedEncoder message = new OrderExecutedEncoder()
+                .wrapAndApplyHeader(buffer, append(OrderExecutedEncoder.BLOCK_LENGTH), header);
+        describe(event, message.order());
+        AccountEvent.Fill fill = event.fill();
+        message.matchId(event.match())
+                .price(fill.price())
+                .quantity(fill.quantity())
+                .remaining(event.remaining())
+                .value(fill.value())
+                .fee(fill.fee())
+                .liquidity(Liquidity.valueOf(event.liquidity().name()));
+    }
+
+    private void replaced(AccountEvent.Replaced event) {
+        OrderReplacedEncoder message = new OrderReplacedEncoder()
+                .wrapAndApplyHeader(buffer, append(OrderReplacedEncoder.BLOCK_LENGTH), header);
+        describe(event, message.order());
+        message.price(event.amounts().price())
+                .quantity(event.amounts().quantity())
+                .stopPrice(event.amounts().stopPrice())
+                .remaining(event.remaining())
+                .keptPriority(flag(event.keptPriority()))
+                .automatic(flag(event.automatic()));
+    }
+
+    private void cancelled(AccountEvent.Cancelled event) {
+        OrderCancelledEncoder message = new OrderCancelledEncoder()
+                .wrapAndApplyHeader(buffer, append(OrderCancelledEncoder.BLOCK_LENGTH), header);
+        describe(event, message.order());
+        message.quantity(event.quantity()).reason(Fields.word(event.reason()));
+    }
+
+    private void triggered(AccountEvent.Triggered event) {
+        OrderTriggeredEncoder message = new OrderTriggeredEncoder()
+                .wrapAndApplyHeader(buffer, append(OrderTriggeredEncoder.BLOCK_LENGTH), header);
+        describe(event, message.order());
+    }
+
+    private static void describe(AccountEvent event, OrderEventEncoder to) {
+        Order order = event.order();
+        to.sequence(event.sequence())
+                .time(event.timeMicros())
+                .orderId(order.id())
+                .account(order.account())
+                .symbol(order.instrument().symbol())
+                .clientOrderId(order.clientOrderId())
+                .side(Side.valueOf(order.side().name()));
+    }
+
+    /** Makes room for a message, and returns its offset. */
+    private int append(int blockLength) {
+        int offset = length;
+        if (offset == 0) {
+            firstMessage.run();
+        }
+        length += MessageHeaderEncoder.ENCODED_LENGTH + blockLength;
+        buffer.checkLimit(length);
+        return offset;
+    }
+
+    private static Flag flag(boolean value) {
+        return value ? Flag.YES : Flag.NO;
+    }
+
+    private static String cut(String text, int max) {
+        return text.substring(0, Math.min(text.length(), max));
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The binary gateway: the trading calls of REST as SBE messages over TCP. Requests flow in and become calls. Answers
+ * and the events of orders flow out.
+ */
+@NullMarked
+package dev.bourse.gateway.binary;
+
+import org.jspecify.annotations.NullMarked;

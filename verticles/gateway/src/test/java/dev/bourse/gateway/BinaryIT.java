@@ -1,0 +1,295 @@
+package dev.bourse.gateway;
+
+import static dev.bourse.gateway.TestGateway.expect;
+import static dev.bourse.gateway.TestGateway.order;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.bourse.client.ApiCredentials;
+import dev.bourse.client.BinaryClient;
+import dev.bourse.client.protocol.CancelOrdersEncoder;
+import dev.bourse.client.protocol.Flag;
+import dev.bourse.client.protocol.HeartbeatEncoder;
+import dev.bourse.client.protocol.LogonDecoder;
+import dev.bourse.client.protocol.LogonEncoder;
+import dev.bourse.client.protocol.MessageHeaderDecoder;
+import dev.bourse.client.protocol.OrderType;
+import dev.bourse.client.protocol.PlaceOrderEncoder;
+import dev.bourse.client.protocol.Side;
+import dev.bourse.client.protocol.SubscribeEncoder;
+import dev.bourse.client.protocol.TimeInForce;
+import dev.bourse.shared.access.Secret;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The protocol in {@code docs/protocol/exchange-binary.md}, over real sockets. A tick is 0.05, and a lot is 0.1. */
+@Timeout(120)
+class BinaryIT {
+
+    private static final int SCHEMA = MessageHeaderDecoder.SCHEMA_ID;
+    /** The clock stands still during a test, so a key has this many calls. */
+    private static final int BURST = 1_000;
+
+    @TempDir
+    static Path folder;
+
+    private static TestGateway gateway;
+    private static String operator;
+    private static String seller;
+    private static int sellerAccount;
+    private static int users;
+
+    private final List<BinaryMember> members = new ArrayList<>();
+    private String token;
+    private ApiCredentials key;
+
+    @BeforeAll
+    static void start() throws Exception {
+        gateway = TestGateway.start(
+                folder,
+                Map.of("gateway.binary", "true", "gateway.binary-port", "0", "gateway.address-rate", "1000000"));
+        operator = gateway.operator();
+        gateway.openMarket(operator);
+        seller = gateway.user(operator, "seller", "trader");
+        sellerAccount = gateway.openAccount(operator, seller);
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        gateway.close();
+    }
+
+    @BeforeEach
+    void openAccount() {
+        token = gateway.user(operator, "member" + users++, "trader");
+        gateway.openAccount(operator, token);
+        key = key(token, "read", "trade");
+    }
+
+    @AfterEach
+    void disconnect() {
+        CloseHelper.closeAll(members);
+    }
+
+    @Test
+    void anOrderIsPlacedChangedExecutedAndCancelled() throws Exception {
+        BinaryMember member = subscribed(BinaryClient.NEW_EVENTS);
+
+        assertThat(place(member, order -> buy(order, "a").quantity(30))).isEqualTo("confirmed");
+        member.client.replace(change -> change.clientOrderId("a").price(1_000));
+        assertThat(member.answer()).isEqualTo("confirmed");
+        sellOneShareAt50();
+        member.client.cancel(order -> order.clientOrderId("a"));
+
+        assertThat(member.events(4))
+                .containsExactly(
+                        "a accepted 30 at 990",
+                        "a replaced 30 at 1000",
+                        "a MAKER of 10, fee 50",
+                        "a cancelled 20, requested");
+    }
+
+    @Test
+    void aNewConnectionGetsTheMissedEventsAndCanRepeatAnOrder() throws Exception {
+        BinaryMember first = subscribed(BinaryClient.NEW_EVENTS);
+        place(first, order -> buy(order, "a").price(1_000));
+        first.events(1);
+        first.close();
+        sellOneShareAt50();
+
+        BinaryMember second = subscribed(first.client.sequence());
+
+        assertThat(place(second, order -> buy(order, "a").price(1_000))).isEqualTo("repeated");
+        assertThat(second.events(1)).containsExactly("a MAKER of 10, fee 50");
+    }
+
+    @Test
+    void burstsLargerThanTheBuffersArriveInOrder() throws Exception {
+        List<String> ids = IntStream.range(0, 300).mapToObj(String::valueOf).toList();
+        BinaryMember member = subscribed(BinaryClient.NEW_EVENTS);
+        for (String id : ids) {
+            member.client.place(order -> buy(order, id));
+        }
+        member.client.cancelAll(orders -> orders.symbol("ACMEUSD"));
+
+        List<String> live = member.events(600);
+
+        assertThat(live.subList(0, 300))
+                .isEqualTo(ids.stream().map(id -> id + " accepted 10 at 990").toList());
+        assertThat(subscribed(0).events(600)).isEqualTo(live);
+    }
+
+    @Test
+    void aDisconnectCancelsOnlyTheOrdersOfItsConnection() throws Exception {
+        BinaryMember staying = subscribed(BinaryClient.NEW_EVENTS);
+        BinaryMember leaving = loggedOn(logon -> logon.cancelOnDisconnect(Flag.YES));
+        place(staying, order -> buy(order, "a"));
+        place(leaving, order -> buy(order, "b"));
+
+        leaving.close();
+
+        assertThat(staying.events(3)).endsWith("b cancelled 10, disconnected");
+    }
+
+    @Test
+    void silentConnectionsAreClosed() throws Exception {
+        BinaryMember unfinished = connect();
+        unfinished.send(LogonDecoder.BLOCK_LENGTH, LogonDecoder.TEMPLATE_ID, SCHEMA, new byte[5]);
+        BinaryMember silent = loggedOn(logon -> logon.timeoutSeconds(5));
+
+        gateway.nowNanos.addAndGet(TimeUnit.SECONDS.toNanos(31));
+
+        assertThat(unfinished.end()).startsWith("NOT_LOGGED_ON");
+        assertThat(new String(silent.socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                .contains("No message for");
+    }
+
+    @Test
+    void rightsAndChecksAreThoseOfRest() throws Exception {
+        BinaryMember member = loggedOn(logon -> {});
+        key = key(token, "read");
+
+        assertThat(place(loggedOn(logon -> {}), order -> buy(order, "a"))).startsWith("403 scope-missing");
+        assertThat(place(member, order -> buy(order, "a").quantity(1_000_000))).contains("insufficient-funds");
+        assertThat(place(member, order -> buy(order, "a").price(-1))).isEqualTo("400 invalid-field price");
+        assertThat(place(member, order -> buy(order, "a").side(Side.NULL_VAL))).isEqualTo("400 invalid-field side");
+        assertThat(place(member, order -> buy(order, "a").account(sellerAccount)))
+                .endsWith("account");
+    }
+
+    @Test
+    void aRevokedKeyEndsItsSession() throws Exception {
+        BinaryMember member = loggedOn(logon -> {});
+
+        expect(200, gateway.call("DELETE", "/v1/key/" + key.key(), token, null));
+        member.client.place(order -> buy(order, "a"));
+
+        assertThat(member.end()).startsWith("KEY_ENDED");
+    }
+
+    @Test
+    void aRecordedLogonCannotBeReplayed() throws Exception {
+        byte[] logon = new byte[LogonEncoder.BLOCK_LENGTH];
+        key.sign(new LogonEncoder().wrap(new UnsafeBuffer(logon), 0), gateway.clock.millis())
+                .timeoutSeconds(5);
+        BinaryMember owner = connect();
+        BinaryMember thief = connect();
+        owner.send(logon.length, LogonEncoder.TEMPLATE_ID, SCHEMA, logon);
+        assertThat(owner.answer()).isEqualTo("confirmed");
+
+        thief.send(logon.length, LogonEncoder.TEMPLATE_ID, SCHEMA, logon);
+
+        assertThat(thief.answer()).startsWith("401 invalid-signature");
+        assertThat(thief.end()).startsWith("NOT_LOGGED_ON");
+    }
+
+    @Test
+    void anOrderBeforeTheLogonOrAnotherProtocolEndsTheConnection() throws Exception {
+        BinaryMember early = connect();
+        BinaryMember browser = connect();
+
+        early.client.place(order -> buy(order, "a"));
+        browser.socket.getOutputStream().write("GET / HTTP/1.1".getBytes(StandardCharsets.US_ASCII));
+
+        assertThat(early.end()).isEqualTo("NOT_LOGGED_ON: The first message must be Logon");
+        assertThat(browser.end()).startsWith("MALFORMED: schemaId");
+    }
+
+    @Test
+    void damagedRequestsCauseNoServerErrorAndCountForTheRateLimit() throws Exception {
+        BinaryMember member = loggedOn(logon -> {});
+        SplittableRandom random = new SplittableRandom(1);
+        for (int i = 0; i < BURST; i++) {
+            byte[] block = new byte[PlaceOrderEncoder.BLOCK_LENGTH];
+            buy(new PlaceOrderEncoder().wrap(new UnsafeBuffer(block), 0), "").timeInForce(TimeInForce.IOC);
+            random.ints(1 + i % 9, 0, block.length).forEach(at -> block[at] = (byte) random.nextInt());
+            member.send(
+                    block.length,
+                    random.nextInt(SubscribeEncoder.TEMPLATE_ID, CancelOrdersEncoder.TEMPLATE_ID + 1),
+                    SCHEMA,
+                    block);
+
+            assertThat(member.answer()).doesNotStartWith("500").doesNotStartWith("429");
+        }
+
+        assertThat(place(member, order -> buy(order, "a"))).isEqualTo("429 too-many-requests");
+        TestGateway.ApiKey same = new TestGateway.ApiKey(key.key(), Secret.ofText(key.secret()));
+        expect(429, gateway.signed(same, "GET", "/v1/account", null));
+    }
+
+    @Test
+    void aFloodOfHeartbeatsEndsTheConnection() throws Exception {
+        BinaryMember member = loggedOn(logon -> {});
+
+        assertThatThrownBy(() -> {
+                    while (!Thread.interrupted()) {
+                        member.send(8, HeartbeatEncoder.TEMPLATE_ID, SCHEMA, new byte[8]);
+                    }
+                })
+                .isInstanceOf(IOException.class);
+
+        assertThat(gateway.telemetry.scrape()).contains("binary_logouts_total{reason=\"flooding\"} 1");
+    }
+
+    private static PlaceOrderEncoder buy(PlaceOrderEncoder order, String id) {
+        return order.symbol("ACMEUSD")
+                .clientOrderId(id)
+                .side(Side.BUY)
+                .orderType(OrderType.LIMIT)
+                .price(990)
+                .quantity(10);
+    }
+
+    private static String place(BinaryMember member, Consumer<PlaceOrderEncoder> order) throws IOException {
+        member.client.place(order);
+        return member.answer();
+    }
+
+    private static void sellOneShareAt50() {
+        expect(201, gateway.call("POST", "/v1/order", seller, order("sell", "50.00", "1")));
+    }
+
+    private static ApiCredentials key(String token, String... scopes) {
+        JsonObject body = JsonObject.of("label", "binary", "scopes", List.of(scopes));
+        JsonObject created =
+                expect(201, gateway.call("POST", "/v1/key", token, body)).json();
+        return new ApiCredentials(created.getString("key"), created.getString("secret"));
+    }
+
+    private BinaryMember connect() throws IOException {
+        members.add(new BinaryMember(gateway.binaryPort()));
+        return members.getLast();
+    }
+
+    private BinaryMember loggedOn(Consumer<LogonEncoder> fields) throws IOException {
+        BinaryMember member = connect();
+        member.client.logOn(logon -> fields.accept(key.sign(logon, gateway.clock.millis())));
+        assertThat(member.answer()).isEqualTo("confirmed");
+        return member;
+    }
+
+    private BinaryMember subscribed(long after) throws IOException {
+        BinaryMember member = loggedOn(logon -> {});
+        member.client.subscribe(after);
+        assertThat(member.answer()).isEqualTo("confirmed");
+        return member;
+    }
+}

@@ -1,0 +1,110 @@
+package dev.bourse.gateway;
+
+import dev.bourse.client.BinaryClient;
+import dev.bourse.client.BinaryListener;
+import dev.bourse.client.protocol.ConfirmedDecoder;
+import dev.bourse.client.protocol.Flag;
+import dev.bourse.client.protocol.OrderAcceptedDecoder;
+import dev.bourse.client.protocol.OrderCancelledDecoder;
+import dev.bourse.client.protocol.OrderEventDecoder;
+import dev.bourse.client.protocol.OrderExecutedDecoder;
+import dev.bourse.client.protocol.OrderReplacedDecoder;
+import dev.bourse.client.protocol.RejectedDecoder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** A client of the binary gateway that records each message as a line of text. */
+final class BinaryMember implements BinaryListener, AutoCloseable {
+
+    final Socket socket;
+    final BinaryClient client;
+    private final Deque<String> answers = new ArrayDeque<>();
+    private final List<String> events = new ArrayList<>();
+
+    BinaryMember(int port) throws IOException {
+        socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        socket.setSoTimeout(60_000);
+        client = new BinaryClient(socket);
+    }
+
+    String answer() throws IOException {
+        while (answers.isEmpty()) {
+            client.receive(this);
+        }
+        return answers.remove();
+    }
+
+    List<String> events(int count) throws IOException {
+        while (events.size() < count) {
+            client.receive(this);
+        }
+        List<String> received = List.copyOf(events);
+        events.clear();
+        return received;
+    }
+
+    /** Waits for the end of the connection, and returns its reason. */
+    String end() {
+        try {
+            while (true) {
+                client.receive(this);
+            }
+        } catch (IOException ended) {
+            return String.valueOf(ended.getMessage());
+        }
+    }
+
+    /** Sends any header, followed by any bytes. */
+    void send(int blockLength, int template, int schema, byte[] block) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(8 + block.length).order(ByteOrder.LITTLE_ENDIAN);
+        IntStream.of(blockLength, template, schema, 0).forEach(field -> bytes.putShort((short) field));
+        socket.getOutputStream().write(bytes.put(block).array());
+    }
+
+    @Override
+    public void onConfirmed(ConfirmedDecoder message) {
+        answers.add(message.repeated() == Flag.YES ? "repeated" : "confirmed");
+    }
+
+    @Override
+    public void onRejected(RejectedDecoder message) {
+        answers.add((message.status() + " " + message.code() + " " + message.field()).strip());
+    }
+
+    @Override
+    public void onAccepted(OrderAcceptedDecoder message) {
+        add(message.order(), "accepted " + message.quantity() + " at " + message.price());
+    }
+
+    @Override
+    public void onExecuted(OrderExecutedDecoder message) {
+        add(message.order(), message.liquidity() + " of " + message.quantity() + ", fee " + message.fee());
+    }
+
+    @Override
+    public void onReplaced(OrderReplacedDecoder message) {
+        add(message.order(), "replaced " + message.quantity() + " at " + message.price());
+    }
+
+    @Override
+    public void onCancelled(OrderCancelledDecoder message) {
+        add(message.order(), "cancelled " + message.quantity() + ", " + message.reason());
+    }
+
+    @Override
+    public void close() throws IOException {
+        client.close();
+    }
+
+    private void add(OrderEventDecoder order, String event) {
+        events.add(order.clientOrderId() + " " + event);
+    }
+}

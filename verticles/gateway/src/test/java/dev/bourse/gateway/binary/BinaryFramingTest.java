@@ -1,0 +1,70 @@
+package dev.bourse.gateway.binary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.client.protocol.Liquidity;
+import dev.bourse.client.protocol.RejectedEncoder;
+import dev.bourse.shared.http.problem.ErrorCode;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.parsetools.RecordParser;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class BinaryFramingTest {
+
+    private final List<String> seen = new ArrayList<>();
+    private final RecordParser parser = RecordParser.newFixed(1);
+
+    @BeforeEach
+    void start() {
+        new BinaryFraming(parser, (template, block) -> seen.add(template + " with " + block.capacity()), seen::add)
+                .start();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7, 9, 1_000})
+    void requestsCanArriveInAnyPiecesAndHaveMoreFields(int piece) {
+        Buffer bytes = message(16, 2, 22).appendBuffer(message(40, 10, 22));
+
+        for (int at = 0; at < bytes.length(); at += piece) {
+            parser.handle(bytes.getBuffer(at, Math.min(bytes.length(), at + piece)));
+        }
+
+        assertThat(seen).containsExactly("2 with 16", "10 with 40");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, 2, 22, blockLength 0",
+        "15, 2, 22, blockLength 15",
+        "65535, 2, 22, blockLength 65535",
+        "16, 11, 22, templateId 11",
+        "16, 2, 21, schemaId 21"
+    })
+    void nothingIsReadAfterAWrongHeader(int length, int template, int schema, String fault) {
+        parser.handle(message(length, template, schema).appendBuffer(message(16, 2, 22)));
+
+        assertThat(seen).singleElement().asString().startsWith(fault + " is not allowed");
+    }
+
+    @Test
+    void theSchemaCanExpressAllCodesOfTheExchange() {
+        assertThat(ErrorCode.values()).allMatch(code -> code.word().length() <= RejectedEncoder.codeLength());
+        assertThat(dev.bourse.exchange.protocol.Liquidity.values())
+                .extracting(Enum::name)
+                .isSubsetOf(Stream.of(Liquidity.values()).map(Enum::name).toList());
+    }
+
+    private static Buffer message(int length, int template, int schema) {
+        Buffer bytes = Buffer.buffer();
+        IntStream.of(length, template, schema, 0).forEach(bytes::appendUnsignedShortLE);
+        return bytes.appendBytes(new byte[length]);
+    }
+}
