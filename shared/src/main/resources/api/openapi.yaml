@@ -477,6 +477,8 @@ paths:
         An order needs a quantity or an amount. An oco order rests at its price, and becomes a stop order at its stopPrice. docs/orders.md
         explains oco, trailing stop and bracket orders.
       x-roles: [trader]
+      parameters:
+        - {$ref: '#/components/parameters/FirmAccount'}
       requestBody:
         required: true
         content:
@@ -502,6 +504,8 @@ paths:
         Roles: trader. A dry run: the exchange checks the order and calculates its trades, but changes nothing. Hidden quantity of iceberg
         orders is not counted, so the real order can get better prices.
       x-roles: [trader]
+      parameters:
+        - {$ref: '#/components/parameters/FirmAccount'}
       requestBody:
         required: true
         content:
@@ -540,6 +544,7 @@ paths:
       x-roles: [trader]
       parameters:
         - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/OrderName'}, description: 'Id, or client: and the clientOrderId'}
+        - {$ref: '#/components/parameters/FirmAccount'}
       requestBody:
         required: true
         content:
@@ -559,6 +564,7 @@ paths:
       x-roles: [trader]
       parameters:
         - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/OrderName'}, description: 'Id, or client: and the clientOrderId'}
+        - {$ref: '#/components/parameters/FirmAccount'}
       responses:
         '200':
           description: The cancelled order, with its filled and its cancelled quantity
@@ -592,6 +598,7 @@ paths:
       x-roles: [trader]
       parameters:
         - {name: symbol, in: query, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+        - {$ref: '#/components/parameters/FirmAccount'}
       responses:
         '200':
           description: The number of cancelled orders
@@ -607,6 +614,8 @@ paths:
         Roles: trader. The exchange executes the commands in order, with no other command in between. A rejected command does not stop the
         others. Each command counts for the rate limit.
       x-roles: [trader]
+      parameters:
+        - {$ref: '#/components/parameters/FirmAccount'}
       requestBody:
         required: true
         content:
@@ -626,6 +635,8 @@ paths:
       description: >-
         Roles: trader. The exchange cancels all your open orders after the time, unless you make this call again before.
       x-roles: [trader]
+      parameters:
+        - {$ref: '#/components/parameters/FirmAccount'}
       requestBody:
         required: true
         content:
@@ -644,6 +655,8 @@ paths:
       summary: Cancel all your open orders
       description: 'Roles: trader.'
       x-roles: [trader]
+      parameters:
+        - {$ref: '#/components/parameters/FirmAccount'}
       responses:
         '200':
           description: The number of cancelled orders
@@ -685,6 +698,7 @@ paths:
       parameters:
         - {name: after, in: query, schema: {type: integer, format: int64, minimum: 0}, description: 'Only events after this sequence. Default: all'}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of events}
+        - {$ref: '#/components/parameters/FirmAccount'}
       responses:
         '200':
           description: A page of events
@@ -696,7 +710,7 @@ paths:
     get:
       operationId: account
       summary: Get an account with its balances
-      description: 'Roles: trader, operator, auditor. Traders see only their own account.'
+      description: 'Roles: trader, operator, auditor. Traders see only their own accounts.'
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: query, schema: {type: integer, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
@@ -753,9 +767,10 @@ paths:
       operationId: killSwitch
       summary: Engage or release the kill switch of an account
       description: >-
-        Roles: operator. The kill switch cancels all open orders of the account. While it is engaged, the account cannot place orders or
+        Roles: trader, operator. The firm roles admin and risk can engage it, and only operators release it.
+        The kill switch cancels all open orders of the account. While it is engaged, the account cannot place orders or
         withdraw.
-      x-roles: [operator]
+      x-roles: [trader, operator]
       parameters:
         - {name: account, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Account number}
       requestBody:
@@ -774,8 +789,9 @@ paths:
     delete:
       operationId: closeAccount
       summary: Close an account permanently
-      description: 'Roles: operator. The account must have no balances and no open orders.'
-      x-roles: [operator]
+      description: 'Roles: trader, operator. Traders need the firm role admin.
+        The account must have no balances and no open orders.'
+      x-roles: [trader, operator]
       parameters:
         - {name: account, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Account number}
       responses:
@@ -789,7 +805,7 @@ paths:
     get:
       operationId: accountLimits
       summary: Get the limits of an account
-      description: 'Roles: trader, operator, auditor. Traders see only their own account.'
+      description: 'Roles: trader, operator, auditor. Traders see only their own accounts.'
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Account number}
@@ -804,9 +820,10 @@ paths:
       operationId: setAccountLimits
       summary: Set limits of an account
       description: >-
-        Roles: operator. The limits apply from the next order on, in addition to those of the instruments. An absent limit stays unchanged,
+        Roles: trader, operator. Traders need the firm role admin or risk. Only operators set the limits of a whole firm.
+        The limits apply from the next order on, in addition to those of the instruments. An absent limit stays unchanged,
         null removes it, and 0 allows nothing.
-      x-roles: [operator]
+      x-roles: [trader, operator]
       parameters:
         - {name: account, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Account number}
       requestBody:
@@ -821,11 +838,225 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/AccountLimitsChanged'}
         default: {$ref: '#/components/responses/Refused'}
+  /v1/firms:
+    get:
+      operationId: firms
+      summary: List the firms
+      description: >-
+        Roles: operator, auditor.
+      x-roles: [operator, auditor]
+      responses:
+        '200':
+          description: All firms
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Firms'}
+        default: {$ref: '#/components/responses/Refused'}
+    put:
+      operationId: setFirm
+      summary: Create a firm, or change the firm with this name
+      description: >-
+        Roles: operator. The number of a firm stands for all its accounts in limits, kill switches, mass cancels, lists and reports.
+        docs/brokers.md explains firms.
+      x-roles: [operator]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/FirmTerms'}
+      responses:
+        '200':
+          description: The firm
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Firm'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/firms/{firm}/accounts:
+    post:
+      operationId: openFirmAccounts
+      summary: Open accounts of a firm
+      description: >-
+        Roles: trader, operator. Traders need the firm role admin. The accounts are verified at once. A name that exists returns its
+        account with status 200.
+      x-roles: [trader, operator]
+      parameters:
+        - {$ref: '#/components/parameters/Firm'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewFirmAccounts'}
+      responses:
+        '200':
+          description: One result for each account
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FirmResults'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/firms/{firm}/members:
+    get:
+      operationId: members
+      summary: List the members of a firm
+      description: >-
+        Roles: trader, operator, auditor. Traders need the firm role admin.
+      x-roles: [trader, operator, auditor]
+      parameters:
+        - {$ref: '#/components/parameters/Firm'}
+      responses:
+        '200':
+          description: All members
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FirmMembers'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      operationId: addMember
+      summary: Create a user who is a member of a firm
+      description: >-
+        Roles: trader, operator. Traders need the firm role admin.
+      x-roles: [trader, operator]
+      parameters:
+        - {$ref: '#/components/parameters/Firm'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewFirmMember'}
+      responses:
+        '201':
+          description: The member
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FirmMember'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/firms/{firm}/members/{user}:
+    put:
+      operationId: changeMember
+      summary: Replace the role and the accounts of a member
+      description: >-
+        Roles: trader, operator. Traders need the firm role admin. The change also applies to open connections and to API keys.
+      x-roles: [trader, operator]
+      parameters:
+        - {$ref: '#/components/parameters/Firm'}
+        - {$ref: '#/components/parameters/Member'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/FirmMembership'}
+      responses:
+        '200':
+          description: The member
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FirmMember'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/firms/{firm}/members/{user}/audit:
+    get:
+      operationId: memberAudit
+      summary: Read the audit log of a member
+      description: >-
+        Roles: trader. Traders need the firm role admin. For the next page, set after to next.
+      x-roles: [trader]
+      parameters:
+        - {$ref: '#/components/parameters/Firm'}
+        - {$ref: '#/components/parameters/Member'}
+        - {name: after, in: query, schema: {type: integer, format: int64, minimum: 0}, description: Only entries that follow this one}
+        - {name: order, in: query, schema: {type: string, enum: [oldest, newest], default: oldest}, description: Which entries come first}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
+      responses:
+        '200':
+          description: A page of entries
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Audit'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/accounts:
+    get:
+      operationId: accounts
+      summary: List the accounts of a firm
+      description: >-
+        Roles: trader, operator, auditor. Members get the accounts that they can read, and other traders get none. For the next page, set
+        after to next.
+      x-roles: [trader, operator, auditor]
+      parameters:
+        - {name: firm, in: query, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Number of the firm. Only for operators and auditors}
+        - {name: search, in: query, schema: {type: string, minLength: 1, maxLength: 36}, description: A part of the name or the whole number}
+        - {name: after, in: query, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Only accounts with a higher number}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
+      responses:
+        '200':
+          description: A page of accounts
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FirmAccounts'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/allocations:
+    get:
+      operationId: allocations
+      summary: List allocations and give-ups, newest first
+      description: >-
+        Roles: trader, operator, auditor. For the next page, set before to next. The last page has no next, and other pages can be short
+        or empty.
+      x-roles: [trader, operator, auditor]
+      parameters:
+        - {name: account, in: query, schema: {type: integer, minimum: 1, maximum: 4194303}, description: An account or a firm. Members can omit it}
+        - {name: status, in: query, schema: {type: string, enum: [pending, booked, refused, cancelled]}, description: Only this state}
+        - {name: before, in: query, schema: {type: integer, format: int64, minimum: 1}, description: Only lower ids}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
+      responses:
+        '200':
+          description: A page of allocations
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Allocations'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      operationId: allocate
+      summary: Allocate trades of a block account, or give them up
+      description: >-
+        Roles: trader. It needs the firm role admin, trader or back-office. Each receiver gets the average price and its share of the
+        fees. To repeat a request safely, send the same references.
+      x-roles: [trader]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewAllocations'}
+      responses:
+        '200':
+          description: One result for each allocation
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FirmResults'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/allocations/{id}:
+    put:
+      operationId: endGiveUp
+      summary: Book, refuse or cancel a give-up
+      description: >-
+        Roles: trader. It needs the firm role admin, trader or back-office. The receiving firm books or refuses, and the executing firm
+        cancels.
+      x-roles: [trader]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: integer, format: int64, minimum: 1}, description: Id of the allocation}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/GiveUpAnswer'}
+      responses:
+        '200':
+          description: The allocation
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Allocation'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/positions:
     get:
       operationId: positions
       summary: List the positions of an account with their profit, and its equity
-      description: 'Roles: trader, operator, auditor. Traders see only their own account. Profits follow the average cost method.'
+      description: 'Roles: trader, operator, auditor. Traders see only their own accounts. Profits follow the average cost method.'
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: query, schema: {type: integer, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
@@ -865,6 +1096,8 @@ paths:
       summary: Request a deposit to your account
       description: 'Roles: trader. The payment service collects the money. The amount is added to the balance when the transfer is paid.'
       x-roles: [trader]
+      parameters:
+        - {$ref: '#/components/parameters/FirmAccount'}
       requestBody:
         required: true
         content:
@@ -890,6 +1123,8 @@ paths:
         Roles: trader. The account must be verified. API keys need the scope withdraw. The amount is held until the transfer is paid or refused.
         To repeat a request safely, send the same reference. The withdrawal is then made only once.
       x-roles: [trader]
+      parameters:
+        - {$ref: '#/components/parameters/FirmAccount'}
       requestBody:
         required: true
         content:
@@ -935,7 +1170,7 @@ paths:
       operationId: transfers
       summary: List deposits and withdrawals, newest first
       description: >-
-        Roles: trader, operator, auditor. Traders see only their own account. For the next page, set before to next. The last page has no next,
+        Roles: trader, operator, auditor. Traders see only their own accounts. For the next page, set before to next. The last page has no next,
         and other pages can be short or empty. The gateway stores all open transfers and the newest others.
       x-roles: [trader, operator, auditor]
       parameters:
@@ -1036,7 +1271,7 @@ paths:
       operationId: verification
       summary: Get the documents of an account and the state of its verification
       description: >-
-        Roles: trader, operator, auditor. Traders see only their own account.
+        Roles: trader, operator, auditor. Traders see only their own accounts.
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Account number}
@@ -2298,7 +2533,7 @@ paths:
       x-roles: [trader, operator, auditor]
       summary: List all executions, newest first
       description: >-
-        Roles: trader, operator, auditor. Traders see only their own account. The report goes back for years. For the next page, set before to
+        Roles: trader, operator, auditor. Traders see only their own accounts. The report goes back for years. For the next page, set before to
         next. The last page has no next.
       parameters:
         - {$ref: '#/components/parameters/ReportAccount'}
@@ -2330,7 +2565,7 @@ paths:
       x-roles: [trader, operator, auditor]
       summary: List all orders, newest first
       description: >-
-        Roles: trader, operator, auditor. Traders see only their own account. The report goes back for years. For the next page, set before to
+        Roles: trader, operator, auditor. Traders see only their own accounts. The report goes back for years. For the next page, set before to
         next. The last page has no next.
       parameters:
         - {$ref: '#/components/parameters/ReportAccount'}
@@ -2391,7 +2626,7 @@ paths:
       x-roles: [trader, operator, auditor]
       summary: List what each account gets and pays for the trades of a day
       description: >-
-        Roles: trader, operator, auditor. Traders see only their own account. The amounts are net, with fees. They are settled on the next
+        Roles: trader, operator, auditor. Traders see only their own accounts. The amounts are net, with fees. They are settled on the next
         trading day (T+1). Account 0 belongs to the exchange and gets the fees.
       parameters:
         - {name: date, in: query, required: true, schema: {type: string, pattern: '^\d{4}-\d{2}-\d{2}$'}, description: 'Trading date, such as 2026-03-02'}
@@ -2418,7 +2653,7 @@ paths:
       x-roles: [trader, operator, auditor]
       summary: Compare the prices of orders with the market at their arrival
       description: >-
-        Roles: trader, operator, auditor. Traders see only their own account. The touch is the best price of the other side when the order
+        Roles: trader, operator, auditor. Traders see only their own accounts. The touch is the best price of the other side when the order
         arrived. Orders without a trade or without a touch are not listed. For the next page, set before to next.
       parameters:
         - {$ref: '#/components/parameters/ReportAccount'}
@@ -2607,6 +2842,9 @@ components:
   parameters:
     ChatRoom: {name: room, in: path, required: true, schema: {type: string, pattern: '^[a-z0-9-]{1,36}$', description: floor or the id of a room}, description: The room}
     ChatMember: {name: user, in: path, required: true, schema: {type: string, pattern: '^[a-z0-9._~-]{1,64}$', description: the name of a user}, description: The member}
+    FirmAccount: {name: account, in: query, schema: {type: integer, minimum: 1, maximum: 4194303}, description: An account of your firm. You can omit it if you have only one}
+    Firm: {name: firm, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Number of the firm}
+    Member: {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the member}
     ReportAccount: {name: account, in: query, schema: {type: integer, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
     ReportSymbol: {name: symbol, in: query, schema: {type: string, minLength: 1, maxLength: 16}, description: Only this instrument}
     ReportStart: {name: startTime, in: query, schema: {type: integer, format: int64, minimum: 0}, description: Start in microseconds since 1970 UTC}
@@ -2754,6 +2992,7 @@ components:
         account: {type: integer, description: Account number. Missing if the user has no account}
         sessions: {type: integer, description: Number of sessions}
         keyList: {type: array, items: {$ref: '#/components/schemas/Key'}}
+        firm: {type: integer, description: Number of the firm. Only for its members}
     Users:
       type: object
       additionalProperties: false
@@ -2926,6 +3165,7 @@ components:
           enum: [cancel-resting, cancel-incoming, cancel-both]
           default: cancel-resting
         clientOrderId: {$ref: '#/components/schemas/OwnId'}
+        account: {type: integer, minimum: 1, maximum: 4194303, description: An account of your firm. It takes precedence over the parameter}
     Replacement:
       type: object
       additionalProperties: false
@@ -3000,12 +3240,14 @@ components:
         price: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new price'}
         quantity: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new total quantity'}
         stopPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new stop price'}
+        account: {type: integer, minimum: 1, maximum: 4194303, description: An account of your firm. It takes precedence over the parameter}
     BatchCancellation:
       type: object
       additionalProperties: false
       required: [id]
       properties:
         id: {$ref: '#/components/schemas/OrderName'}
+        account: {type: integer, minimum: 1, maximum: 4194303, description: An account of your firm. It takes precedence over the parameter}
     BatchResults:
       type: object
       additionalProperties: false
@@ -3086,6 +3328,7 @@ components:
         cancelReason: {type: string, description: 'Reason why the open quantity was cancelled, such as requested or expired'}
         creationTime: {type: integer, description: 'Time of creation, microseconds since 1970 UTC'}
         updateTime: {type: integer, description: 'Time of the last change, microseconds since 1970 UTC'}
+        account: {type: integer, description: Account number. Only for accounts of firms}
     Orders:
       type: object
       additionalProperties: false
@@ -3114,6 +3357,7 @@ components:
         value: {$ref: '#/components/schemas/Decimal', description: 'In the quote asset, without fee'}
         fee: {$ref: '#/components/schemas/Decimal', description: In the quote asset}
         liquidity: {type: string, enum: [maker, taker, auction], description: A maker order was in the book before}
+        account: {type: integer, description: Account number. Only for accounts of firms}
     Events:
       type: object
       additionalProperties: false
@@ -3135,6 +3379,7 @@ components:
         clientOrderId: {type: string, description: Missing if the order has none}
         symbol: {type: string}
         side: {type: string, enum: [buy, sell]}
+        account: {type: integer, description: Account number. Only for accounts of firms}
     Executions:
       type: object
       additionalProperties: false
@@ -3163,6 +3408,175 @@ components:
         closed: {type: boolean, description: Whether the account is closed permanently}
         balances: {type: array, items: {$ref: '#/components/schemas/Balance'}}
         sequence: {type: integer, description: Sequence of the last change that the response includes}
+        name: {type: string, description: Only for firms and their accounts}
+        firm: {type: integer, description: Number of the firm}
+        block: {type: boolean, description: Whether the account allocates its trades}
+        unallocated: {type: array, items: {$ref: '#/components/schemas/Unallocated'}, description: Only for block accounts}
+    FirmTerms:
+      type: object
+      additionalProperties: false
+      required: [name, maxAccounts]
+      properties:
+        name: {$ref: '#/components/schemas/OwnId'}
+        maxAccounts: {type: integer, minimum: 0, maximum: 2000000, description: Maximum number of accounts. Closed ones count}
+    Firm:
+      type: object
+      additionalProperties: false
+      required: [firm, name, accounts, maxAccounts, killed]
+      properties:
+        firm: {type: integer, description: Number of the firm}
+        name: {type: string}
+        accounts: {type: integer, description: Number of accounts}
+        maxAccounts: {type: integer}
+        killed: {type: boolean}
+    Firms:
+      type: object
+      additionalProperties: false
+      required: [firms]
+      properties:
+        firms: {type: array, items: {$ref: '#/components/schemas/Firm'}}
+    NewFirmAccount:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {$ref: '#/components/schemas/OwnId'}
+        block: {type: boolean, description: Whether the account allocates its trades}
+    NewFirmAccounts:
+      type: object
+      additionalProperties: false
+      required: [accounts]
+      properties:
+        accounts: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/NewFirmAccount'}}
+    FirmAccount:
+      type: object
+      additionalProperties: false
+      required: [account, name, firm, block, verification, killed, closed]
+      properties:
+        account: {type: integer}
+        name: {type: string}
+        firm: {type: integer, description: Number of the firm}
+        block: {type: boolean, description: Whether the account allocates its trades}
+        verification: {type: string}
+        killed: {type: boolean}
+        closed: {type: boolean}
+    FirmAccounts:
+      type: object
+      additionalProperties: false
+      required: [accounts]
+      properties:
+        firm: {type: integer, description: Number of the firm}
+        name: {type: string, description: Name of the firm}
+        role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
+        accounts: {type: array, items: {$ref: '#/components/schemas/FirmAccount'}}
+        next: {type: integer}
+    FirmResult:
+      type: object
+      additionalProperties: false
+      required: [status]
+      properties:
+        status: {type: integer, description: '201 if it is new, 200 if it was repeated, or the status of the problem'}
+        account: {$ref: '#/components/schemas/FirmAccount'}
+        allocation: {$ref: '#/components/schemas/Allocation'}
+        problem: {$ref: '#/components/schemas/Problem'}
+    FirmResults:
+      type: object
+      additionalProperties: false
+      required: [results]
+      properties:
+        results: {type: array, items: {$ref: '#/components/schemas/FirmResult'}}
+    FirmMembership:
+      type: object
+      additionalProperties: false
+      required: [role]
+      properties:
+        role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
+        accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, minimum: 1, maximum: 4194303}, description: Only these accounts. Missing for the whole firm}
+    NewFirmMember:
+      type: object
+      additionalProperties: false
+      required: [user, password, role]
+      properties:
+        user: {type: string, minLength: 1, maxLength: 32, description: Name of the new user}
+        password: {type: string, maxLength: 1000, description: A new password has 12 to 128 characters}
+        role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
+        accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, minimum: 1, maximum: 4194303}, description: Only these accounts. Missing for the whole firm}
+    FirmMember:
+      type: object
+      additionalProperties: false
+      required: [user, firm, role]
+      properties:
+        user: {type: string}
+        firm: {type: integer, description: Number of the firm}
+        role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
+        accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, minimum: 1, maximum: 4194303}, description: Only these accounts. Missing for the whole firm}
+    FirmMembers:
+      type: object
+      additionalProperties: false
+      required: [members]
+      properties:
+        members: {type: array, items: {$ref: '#/components/schemas/FirmMember'}}
+    Unallocated:
+      type: object
+      additionalProperties: false
+      required: [symbol, side, quantity, value, fee, averagePrice]
+      properties:
+        symbol: {type: string}
+        side: {type: string, enum: [buy, sell]}
+        quantity: {$ref: '#/components/schemas/Decimal'}
+        value: {$ref: '#/components/schemas/Decimal'}
+        fee: {$ref: '#/components/schemas/Decimal'}
+        averagePrice: {$ref: '#/components/schemas/Decimal'}
+    NewAllocation:
+      type: object
+      additionalProperties: false
+      required: [receiver, quantity, reference]
+      properties:
+        receiver: {type: integer, minimum: 1, maximum: 4194303, description: 'An account of your firm, or another firm for a give-up'}
+        quantity: {$ref: '#/components/schemas/Positive'}
+        reference: {$ref: '#/components/schemas/OwnId'}
+    NewAllocations:
+      type: object
+      additionalProperties: false
+      required: [account, symbol, side, allocations]
+      properties:
+        account: {type: integer, minimum: 1, maximum: 4194303, description: The block account}
+        symbol: {type: string, minLength: 1, maxLength: 16}
+        side: {type: string, enum: [buy, sell]}
+        allocations: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/NewAllocation'}}
+    GiveUpAnswer:
+      type: object
+      additionalProperties: false
+      required: [status]
+      properties:
+        status: {type: string, enum: [booked, refused, cancelled]}
+        receiver: {type: integer, minimum: 1, maximum: 4194303, description: The account that gets the trades. Needed for booked}
+    Allocation:
+      type: object
+      additionalProperties: false
+      required: [id, reference, firm, account, receiver, status, symbol, side, quantity, value, fee, averagePrice]
+      properties:
+        id: {type: string}
+        reference: {type: string}
+        firm: {type: integer, description: The executing firm}
+        account: {type: integer, description: The block account}
+        receiver: {type: integer, description: 'The receiving account, or the firm of a give-up that is not booked'}
+        status: {type: string, enum: [pending, booked, refused, cancelled]}
+        symbol: {type: string}
+        side: {type: string, enum: [buy, sell]}
+        quantity: {$ref: '#/components/schemas/Decimal'}
+        value: {$ref: '#/components/schemas/Decimal'}
+        fee: {$ref: '#/components/schemas/Decimal'}
+        averagePrice: {$ref: '#/components/schemas/Decimal'}
+        repeated: {type: boolean, description: True if the request was made before}
+    Allocations:
+      type: object
+      additionalProperties: false
+      required: [allocations, sequence]
+      properties:
+        allocations: {type: array, items: {$ref: '#/components/schemas/Allocation'}}
+        sequence: {type: integer}
+        next: {type: string}
     KillSwitch:
       type: object
       additionalProperties: false
@@ -3466,6 +3880,7 @@ components:
         type: {type: string, enum: [subscribe]}
         id: {$ref: '#/components/schemas/MessageId'}
         after: {$ref: '#/components/schemas/Whole', description: 'a whole number: the sequence of the last event that you have'}
+        account: {type: integer, minimum: 1, maximum: 4194303, description: Only this account of your firm}
     CallMessage:
       description: Makes a call of the gateway by WebSocket, with the same parameters and body as by HTTP
       type: object

@@ -162,6 +162,28 @@
             <validValue name="INVALID_OVERRIDE" description="The market is already in this phase, has already started the day, or cannot close that late">85</validValue>
             <validValue name="MARKET_HALTED" description="The whole market is halted, and phases only change when it is resumed">90</validValue>
             <validValue name="INSTRUMENT_DELISTED" description="The instrument is permanently delisted">91</validValue>
+            <validValue name="UNKNOWN_FIRM" description="The firm does not exist">100</validValue>
+            <validValue name="ACCOUNT_IS_FIRM" description="The number belongs to a firm, and one of its accounts is needed">101</validValue>
+            <validValue name="INVALID_NAME" description="A name is 1 to 36 printable ASCII characters">102</validValue>
+            <validValue name="FIRM_KILLED" description="The firm's kill switch is engaged">103</validValue>
+            <validValue name="FIRM_MAX_ACCOUNTS" description="The firm has reached its maximum number of accounts">104</validValue>
+            <validValue name="FIRM_MAX_ORDER_QUANTITY" description="The quantity of the order exceeds the firm's limit">105</validValue>
+            <validValue name="FIRM_MAX_ORDER_VALUE" description="The value of the order exceeds the firm's limit">106</validValue>
+            <validValue name="FIRM_MAX_OPEN_ORDERS" description="The firm has reached its maximum number of open orders">107</validValue>
+            <validValue name="FIRM_ORDER_RATE" description="The firm sends too many orders in one second">108</validValue>
+            <validValue name="FIRM_MAX_POSITION" description="The position of all accounts of the firm would exceed its limit">109</validValue>
+            <validValue name="FIRM_MAX_DAY_VOLUME" description="The day's volume of all accounts of the firm would exceed its limit">110</validValue>
+            <validValue name="EXCEEDS_UNALLOCATED" description="The account is no block account, or has less left to allocate">111</validValue>
+            <validValue name="INVALID_RECEIVER" description="Trades go to another account of the firm, or to another firm that picks its account">112</validValue>
+            <validValue name="ALLOCATION_REPEATED" description="The same allocation was made before, or has this result already">113</validValue>
+            <validValue name="UNKNOWN_ALLOCATION" description="The allocation does not exist, or is no longer stored">114</validValue>
+            <validValue name="ALLOCATION_ENDED" description="The give-up is no longer pending">115</validValue>
+        </enum>
+        <enum name="AllocationState" encodingType="uint8">
+            <validValue name="PENDING" description="The block account holds what it has to deliver">0</validValue>
+            <validValue name="BOOKED" description="The receiving account has the trades">1</validValue>
+            <validValue name="REFUSED" description="The receiving firm refused the give-up">2</validValue>
+            <validValue name="CANCELLED" description="The executing firm took the give-up back">3</validValue>
         </enum>
         <enum name="CancelReason" encodingType="uint8" description="Why the open quantity of an order was cancelled">
             <validValue name="REQUESTED" description="The account cancelled the order">0</validValue>
@@ -404,6 +426,34 @@
         <field name="timeout" id="3" type="OptionalLong" description="Time until the orders are cancelled in microseconds, up to a day. 0 cancels them now, and no value removes the timer"/>
         <field name="accountId" id="4" type="int32" description="The account"/>
         <field name="padding" id="5" type="Padding4" description="Zero"/>
+    </sbe:message>
+    <sbe:message name="SetFirm" id="60" description="Creates the firm with this name, or changes it. Its number stands for all its accounts in SetAccountLimits, SetKillSwitch, CancelAllOfAccount and SetCancelTimer">
+        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="name" id="2" type="FreeText" description="Name of the firm"/>
+        <field name="maxAccounts" id="3" type="int32" description="Maximum number of accounts that the firm can ever open"/>
+    </sbe:message>
+    <sbe:message name="OpenFirmAccount" id="61" description="Opens a verified account of a firm. The core assigns its number">
+        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="name" id="2" type="FreeText" description="Name of the account, unique in the firm"/>
+        <field name="firmId" id="3" type="int32" description="The firm"/>
+        <field name="block" id="4" type="Flag" description="Whether the account trades for others and allocates its trades"/>
+    </sbe:message>
+    <sbe:message name="Allocate" id="62" description="Passes trades of a block account on at their average price">
+        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="reference" id="2" type="FreeText" description="Reference of the allocation, unique in the block account"/>
+        <field name="accountId" id="3" type="int32" description="The block account"/>
+        <field name="quantity" id="4" type="int64" description="Quantity in lots"/>
+        <field name="receiverId" id="5" type="int32" description="An account of the same firm, or another firm for a give-up"/>
+        <field name="instrumentId" id="6" type="int32" description="The instrument"/>
+        <field name="side" id="7" type="Side" description="Side of the trades"/>
+    </sbe:message>
+    <sbe:message name="EndGiveUp" id="63" description="Books, refuses or cancels a pending give-up">
+        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="reference" id="2" type="FreeText" description="Reference of the allocation, unique in the block account"/>
+        <field name="accountId" id="3" type="int32" description="The block account"/>
+        <field name="allocationId" id="4" type="int64" description="Id of the allocation"/>
+        <field name="receiverId" id="5" type="int32" description="For BOOKED, an account of the receiving firm"/>
+        <field name="state" id="6" type="AllocationState" description="New state"/>
     </sbe:message>
     <sbe:message name="SetMarketHalt" id="90" description="Halts all instruments, or resumes each in the phase that it had or that is now due">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
@@ -883,5 +933,54 @@
         <field name="instrumentId" id="5" type="int32" description="The instrument"/>
         <field name="padding" id="6" type="Padding4" description="Zero"/>
         <field name="orders" id="7" type="int64" description="Number of cancelled orders"/>
+    </sbe:message>
+    <sbe:message name="FirmSet" id="160" description="A firm was created or changed">
+        <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
+        <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
+        <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="name" id="5" type="FreeText" description="Name of the firm"/>
+        <field name="firmId" id="6" type="int32" description="Number of the firm, which no account has"/>
+        <field name="maxAccounts" id="7" type="int32" description="Maximum number of accounts"/>
+    </sbe:message>
+    <sbe:message name="FirmJoined" id="161" description="The account that was just opened belongs to a firm">
+        <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
+        <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
+        <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="name" id="5" type="FreeText" description="Name of the account"/>
+        <field name="firmId" id="6" type="int32" description="The firm"/>
+        <field name="accountId" id="7" type="int32" description="The account"/>
+        <field name="block" id="8" type="Flag" description="Whether it is a block account"/>
+    </sbe:message>
+    <sbe:message name="AllocationChanged" id="162" description="An allocation began or ended. Within a firm, BOOKED follows PENDING in the same command">
+        <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
+        <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
+        <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="reference" id="5" type="FreeText" description="Reference of the allocation, unique in the block account"/>
+        <field name="accountId" id="6" type="int32" description="The block account"/>
+        <field name="allocationId" id="7" type="int64" description="Id of the allocation, which is the number of its first output"/>
+        <field name="quantity" id="8" type="int64" description="Quantity in lots"/>
+        <field name="value" id="9" type="int64" description="Value in quote units without fee"/>
+        <field name="fee" id="10" type="int64" description="Fee of the trades in quote units"/>
+        <field name="receiverId" id="11" type="int32" description="The receiving account, or the firm of a give-up that is not booked"/>
+        <field name="instrumentId" id="12" type="int32" description="The instrument"/>
+        <field name="side" id="13" type="Side" description="Side of the trades"/>
+        <field name="state" id="14" type="AllocationState" description="New state"/>
+    </sbe:message>
+    <sbe:message name="Allocated" id="163" description="One side of a booked allocation, which changes available balances like a trade. The block account comes first, with the opposite side">
+        <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
+        <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
+        <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="allocationId" id="5" type="int64" description="Id of the allocation"/>
+        <field name="quantity" id="6" type="int64" description="Quantity in lots"/>
+        <field name="value" id="7" type="int64" description="Value in quote units without fee"/>
+        <field name="fee" id="8" type="int64" description="Fee in quote units, negative for the block account"/>
+        <field name="accountId" id="9" type="int32" description="The account"/>
+        <field name="counterpartyId" id="10" type="int32" description="The other account"/>
+        <field name="instrumentId" id="11" type="int32" description="The instrument"/>
+        <field name="side" id="12" type="Side" description="BUY if the account gets the shares"/>
     </sbe:message>
 </sbe:messageSchema>

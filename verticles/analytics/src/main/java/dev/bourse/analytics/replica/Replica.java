@@ -1,5 +1,6 @@
 package dev.bourse.analytics.replica;
 
+import dev.bourse.exchange.protocol.AllocatedDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.DayEndedDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
@@ -204,17 +205,32 @@ public final class Replica implements ExchangeModel, OutputListener {
     public void onExecuted(ExecutedDecoder event) {
         orders.change(event.orderId(), event.remaining());
         ReplicaInstrument instrument = instrument(event.instrumentId());
-        AccountPosition account = account(event.accountId());
         boolean buy = event.side() == Side.BUY;
-        long base = Math.multiplyExact(event.quantity(), instrument.lotBaseUnits());
-        account.add(instrument.base.id(), buy ? base : -base);
-        account.add(instrument.quote.id(), (buy ? -event.value() : event.value()) - event.fee());
+        settle(event.accountId(), instrument, buy, event.quantity(), event.value(), event.fee());
         account(EXCHANGE).add(instrument.quote.id(), event.fee());
         boolean countsAsTrade =
                 event.liquidity() == Liquidity.MAKER || (event.liquidity() == Liquidity.AUCTION && !buy);
         if (countsAsTrade) {
             instrument.trade(time, event.price(), event.quantity(), event.value());
         }
+    }
+
+    @Override
+    public void onAllocated(AllocatedDecoder event) {
+        settle(
+                event.accountId(),
+                instrument(event.instrumentId()),
+                event.side() == Side.BUY,
+                event.quantity(),
+                event.value(),
+                event.fee());
+    }
+
+    private void settle(int id, ReplicaInstrument instrument, boolean buy, long lots, long value, long fee) {
+        AccountPosition account = account(id);
+        long base = Math.multiplyExact(lots, instrument.lotBaseUnits());
+        account.add(instrument.base.id(), buy ? base : -base);
+        account.add(instrument.quote.id(), (buy ? -value : value) - fee);
     }
 
     AccountPosition account(int id) {

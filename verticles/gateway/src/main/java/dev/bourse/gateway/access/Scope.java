@@ -11,7 +11,7 @@ public enum Scope {
     TRADE,
     /** Withdraw money or shares. */
     WITHDRAW,
-    /** Operate the exchange. Only keys of operators have it. */
+    /** Operate the exchange or a firm. Only keys of operators and of members of firms have it. */
     OPERATE,
     /** Manage users, passwords and keys. Only sessions have it, never keys. */
     CREDENTIALS;

@@ -13,7 +13,8 @@ import java.util.List;
  * @param reason the operator's reason
  */
 public record AccountClaim(
-        int account, long timeMillis, List<KycDocument> documents, String decision, String operator, String reason) {
+        int account, long timeMillis, List<KycDocument> documents, String decision, String operator, String reason)
+        implements Affiliation {
     public AccountClaim {
         documents = List.copyOf(documents);
     }

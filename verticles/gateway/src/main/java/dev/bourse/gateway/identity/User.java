@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param enabled whether the user may make calls
  * @param registered whether the user has registered without an operator and is not verified yet
  * @param credentials password, sessions and keys
- * @param claim the account
+ * @param affiliation the own account or the firm
  */
 public record User(
         String name,
@@ -24,7 +24,7 @@ public record User(
         boolean enabled,
         boolean registered,
         UserCredentials credentials,
-        Optional<AccountClaim> claim) {
+        Optional<Affiliation> affiliation) {
     /** Maximum number of keys of a user. */
     public static final int MAX_KEYS = 20;
 
@@ -34,6 +34,12 @@ public record User(
         return new User(name, role, 1, createdMillis, true, registered, credentials, Optional.empty());
     }
 
+    /** A new member of a firm. */
+    public static User member(String name, long createdMillis, String passwordHash, FirmMembership membership) {
+        UserCredentials credentials = new UserCredentials(passwordHash, createdMillis, List.of(), List.of());
+        return new User(name, Role.TRADER, 1, createdMillis, true, false, credentials, Optional.of(membership));
+    }
+
     /** Changes the password and ends all sessions. Also revokes the keys, unless they are to be kept. */
     public User withPassword(String hash, boolean keepKeys) {
         return with(credentials.withPassword(hash, keepKeys));
@@ -41,13 +47,13 @@ public record User(
 
     /** Enables or disables the user. Disabling ends all sessions. The keys work again once the user is enabled. */
     public User withEnabled(boolean enable) {
-        return next(enable, registered, enable ? credentials : credentials.withoutSessions(), claim);
+        return next(enable, registered, enable ? credentials : credentials.withoutSessions(), affiliation);
     }
 
     /** Changes the role. Ends all sessions and revokes all keys, because they were issued for the old role. */
     public User withRole(Role newRole) {
         UserCredentials onlyPassword = credentials.withPassword(credentials.passwordHash(), false);
-        return new User(name, newRole, version + 1, createdMillis, enabled, false, onlyPassword, claim);
+        return new User(name, newRole, version + 1, createdMillis, enabled, false, onlyPassword, affiliation);
     }
 
     /** Ends all sessions. */
@@ -73,14 +79,29 @@ public record User(
 
     /** Adds a decision on the account. */
     public User withDecision(String decision, boolean verified, String operator, String reason) {
-        Optional<AccountClaim> decided = claim.map(present -> new AccountClaim(
+        Optional<Affiliation> decided = claim().map(present -> new AccountClaim(
                 present.account(), present.timeMillis(), present.documents(), decision, operator, reason));
         return next(enabled, registered && !verified, credentials, decided);
     }
 
+    /** Sets the user's place in a firm. */
+    public User withMembership(FirmMembership membership) {
+        return next(enabled, registered, credentials, Optional.of(membership));
+    }
+
+    /** The user's own account. */
+    public Optional<AccountClaim> claim() {
+        return affiliation.filter(AccountClaim.class::isInstance).map(AccountClaim.class::cast);
+    }
+
+    /** The user's place in a firm. */
+    public Optional<FirmMembership> membership() {
+        return affiliation.filter(FirmMembership.class::isInstance).map(FirmMembership.class::cast);
+    }
+
     /** Ends the time in which a registered user can expire. */
     public User permanent() {
-        return next(enabled, false, credentials, claim);
+        return next(enabled, false, credentials, affiliation);
     }
 
     /** Adds an address from which the user has logged in. */
@@ -94,11 +115,11 @@ public record User(
     }
 
     private User with(UserCredentials changed) {
-        return next(enabled, registered, changed, claim);
+        return next(enabled, registered, changed, affiliation);
     }
 
     private User next(
-            boolean enabledNow, boolean stillRegistered, UserCredentials changed, Optional<AccountClaim> newClaim) {
-        return new User(name, role, version + 1, createdMillis, enabledNow, stillRegistered, changed, newClaim);
+            boolean enabledNow, boolean stillRegistered, UserCredentials changed, Optional<Affiliation> affiliated) {
+        return new User(name, role, version + 1, createdMillis, enabledNow, stillRegistered, changed, affiliated);
     }
 }

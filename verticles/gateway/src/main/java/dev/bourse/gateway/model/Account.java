@@ -7,8 +7,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/** An account with its balances, positions, orders and events. Not thread-safe. */
+/**
+ * An account with its balances, positions, orders and events. A firm has one too, with its limits and with the orders
+ * and events of all its accounts. Not thread-safe.
+ */
 public final class Account {
     private final int id;
     final TreeMap<Integer, Balance> balances = new TreeMap<>();
@@ -23,7 +27,13 @@ public final class Account {
     boolean killed;
     Limits limits = Limits.NONE;
     boolean closed;
-    int firm;
+
+    @Nullable
+    Account firm;
+
+    boolean isFirm;
+    boolean block;
+    String name = "";
     long kycMicros;
     /** Number of the newest event that was deleted, 0 if all are stored. */
     long forgotten;
@@ -40,7 +50,22 @@ public final class Account {
 
     /** The number of the account's firm, 0 if it has none. */
     public int firm() {
-        return firm;
+        return firm == null ? 0 : firm.id;
+    }
+
+    /** Whether this stands for all accounts of a firm. */
+    public boolean isFirm() {
+        return isFirm;
+    }
+
+    /** Whether the account allocates its trades to others. */
+    public boolean isBlock() {
+        return block;
+    }
+
+    /** The name of a firm or of one of its accounts, otherwise empty. */
+    public String name() {
+        return name;
     }
 
     public Kyc kyc() {
@@ -140,6 +165,43 @@ public final class Account {
         if (lots != 0) {
             Position position = positionOf(instrument);
             position.basis = position.basis.change(lots, 0, instrument.prices);
+        }
+    }
+
+    void add(Order order) {
+        open.put(order.id(), order);
+        orders.put(order.id(), order);
+        if (firm != null) {
+            firm.add(order);
+        }
+    }
+
+    void end(Order order) {
+        open.remove(order.id());
+        if (firm != null) {
+            firm.end(order);
+        }
+    }
+
+    void delete(Order order) {
+        orders.remove(order.id());
+        if (firm != null) {
+            firm.delete(order);
+        }
+    }
+
+    void store(AccountEvent event) {
+        events.add(event);
+        if (firm != null) {
+            firm.store(event);
+        }
+    }
+
+    void forgetOldest(AccountEvent event) {
+        events.removeFirst();
+        forgotten = event.sequence();
+        if (firm != null) {
+            firm.forgetOldest(event);
         }
     }
 }

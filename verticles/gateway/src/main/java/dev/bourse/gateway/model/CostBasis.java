@@ -24,17 +24,18 @@ record CostBasis(long lots, BigInteger cost, BigInteger cashFlow, long day, BigI
 
     /** Adds lots at the last price, or removes them if the number is negative. */
     CostBasis change(long added, long fee, MarkPrices prices) {
+        return change(added, value(added, prices.last), fee, prices);
+    }
+
+    /** Adds or removes lots for a value with the same sign. */
+    CostBasis change(long added, BigInteger value, long fee, MarkPrices prices) {
         if (prices.last == 0) {
             return unpriced(lots + added);
         }
         CostBasis now = current(prices);
-        BigInteger paid = value(added, prices.last).add(BigInteger.valueOf(fee));
+        BigInteger paid = value.add(BigInteger.valueOf(fee));
         return new CostBasis(
-                lots + added,
-                now.costAfter(added, prices.last),
-                now.cashFlow.subtract(paid),
-                now.day,
-                now.earlierProfit);
+                lots + added, now.costAfter(added, value), now.cashFlow.subtract(paid), now.day, now.earlierProfit);
     }
 
     Valuation valuation(MarkPrices prices) {
@@ -64,13 +65,13 @@ record CostBasis(long lots, BigInteger cost, BigInteger cashFlow, long day, BigI
                 in.getNumber("earlier profit"));
     }
 
-    private BigInteger costAfter(long added, long price) {
+    private BigInteger costAfter(long added, BigInteger value) {
         long after = lots + added;
         if (lots == 0 || Long.signum(after) != Long.signum(lots)) {
-            return value(after, price);
+            return lots == 0 ? value : value.multiply(BigInteger.valueOf(after)).divide(BigInteger.valueOf(added));
         }
         return Long.signum(added) == Long.signum(lots)
-                ? cost.add(value(added, price))
+                ? cost.add(value)
                 : cost.multiply(BigInteger.valueOf(after)).divide(BigInteger.valueOf(lots));
     }
 

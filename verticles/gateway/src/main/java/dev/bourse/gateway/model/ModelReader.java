@@ -57,6 +57,7 @@ final class ModelReader {
             model.pending.add(model.accountOf(in.getInt("account", 0, MAX)));
         }
         model.transfers.load(in);
+        model.firms.load(in);
         orders();
         for (int left = in.getInt("events", 0, MAX); left > 0; left--) {
             model.store(event());

@@ -1,7 +1,9 @@
 package dev.bourse.gateway.model;
 
+import dev.bourse.exchange.account.BlockTrades;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.state.AccountRiskLimits;
+import dev.bourse.exchange.state.Allocation;
 import dev.bourse.exchange.state.ExchangeAccount;
 import dev.bourse.exchange.state.ExchangeInstrument;
 import dev.bourse.exchange.state.ExchangeMarket;
@@ -114,6 +116,26 @@ final class ModelSeed implements ExchangeStateVisitor {
         if (state.kyc() != Kyc.NONE) {
             model.setKyc(account, state.kyc(), exchangeState.time());
         }
+    }
+
+    @Override
+    public void firm(int id, String name, int maxAccounts) {
+        model.firms.set(id, name, maxAccounts);
+    }
+
+    @Override
+    public void firmAccount(int account, int firm, String name, boolean block) {
+        model.firms.join(account, firm, name, block);
+    }
+
+    @Override
+    public void unallocated(BlockTrades trades) {
+        model.firms.unallocated.addAll(trades);
+    }
+
+    @Override
+    public void allocation(Allocation allocation) {
+        model.firms.store(allocation);
     }
 
     @Override

@@ -52,6 +52,7 @@ final class ModelWriter {
         out.putLong(model.pending.size());
         model.pending.forEach(account -> out.putLong(account.id()));
         model.transfers.save(out);
+        model.firms.save(out);
         orders(accounts);
         out.putLong(model.events.size());
         model.events.forEach(this::event);
@@ -133,7 +134,7 @@ final class ModelWriter {
             }
         });
         List<Order> open = new ArrayList<>();
-        accounts.forEach(account -> open.addAll(account.open.values()));
+        accounts.stream().filter(account -> !account.isFirm).forEach(account -> open.addAll(account.open.values()));
         orders(open);
         orders(model.ended);
         orders(ofEvents.values());

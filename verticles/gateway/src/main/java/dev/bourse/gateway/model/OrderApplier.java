@@ -1,5 +1,6 @@
 package dev.bourse.gateway.model;
 
+import dev.bourse.exchange.account.BlockTrades;
 import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Flag;
@@ -142,6 +143,13 @@ final class OrderApplier {
             quote.available += event.value() - event.fee();
         }
         model.accountOf(0).balanceOf(order.instrument.quote()).available += event.fee();
+        if (account.block) {
+            model.firms.unallocated.add(
+                    BlockTrades.key(order.account, order.instrument.id(), order.isBuy()),
+                    event.quantity(),
+                    event.value(),
+                    event.fee());
+        }
     }
 
     /** Sets the amount that an order holds, and moves the difference from or to the available balance. */

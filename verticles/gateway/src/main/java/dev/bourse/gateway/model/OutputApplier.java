@@ -3,6 +3,8 @@ package dev.bourse.gateway.model;
 import dev.bourse.exchange.protocol.AccountClosedDecoder;
 import dev.bourse.exchange.protocol.AccountLimitsSetDecoder;
 import dev.bourse.exchange.protocol.AccountOpenedDecoder;
+import dev.bourse.exchange.protocol.AllocatedDecoder;
+import dev.bourse.exchange.protocol.AllocationChangedDecoder;
 import dev.bourse.exchange.protocol.ApprovalLimitSetDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.CalendarSetDecoder;
@@ -10,6 +12,8 @@ import dev.bourse.exchange.protocol.DayEndedDecoder;
 import dev.bourse.exchange.protocol.DayOverriddenDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.FeesSetDecoder;
+import dev.bourse.exchange.protocol.FirmJoinedDecoder;
+import dev.bourse.exchange.protocol.FirmSetDecoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
 import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
@@ -26,8 +30,10 @@ import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
 import dev.bourse.exchange.protocol.PhaseChangedDecoder;
 import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
+import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TransferChangedDecoder;
 import dev.bourse.exchange.protocol.TransitionScheduledDecoder;
+import dev.bourse.exchange.state.Allocation;
 import dev.bourse.exchange.state.OutputListener;
 import java.util.Objects;
 
@@ -87,6 +93,32 @@ final class OutputApplier implements OutputListener {
     @Override
     public void onAccountOpened(AccountOpenedDecoder event) {
         model.accountOf(event.accountId());
+    }
+
+    @Override
+    public void onFirmSet(FirmSetDecoder event) {
+        model.firms.set(event.firmId(), event.name(), event.maxAccounts());
+    }
+
+    @Override
+    public void onFirmJoined(FirmJoinedDecoder event) {
+        model.firms.join(event.accountId(), event.firmId(), event.name(), event.block() == Flag.YES);
+    }
+
+    @Override
+    public void onAllocationChanged(AllocationChangedDecoder event) {
+        model.firms.changed(Allocation.of(event), instrument(event.instrumentId()));
+    }
+
+    @Override
+    public void onAllocated(AllocatedDecoder event) {
+        ListedInstrument instrument = instrument(event.instrumentId());
+        Account account = model.accountOf(event.accountId());
+        boolean buy = event.side() == Side.BUY;
+        account.balanceOf(instrument.base()).available +=
+                instrument.baseUnits(buy ? event.quantity() : -event.quantity());
+        account.balanceOf(instrument.quote()).available += (buy ? -event.value() : event.value()) - event.fee();
+        account.positionOf(instrument).trade(buy, event.quantity(), event.value(), event.fee(), instrument.prices);
     }
 
     @Override

@@ -63,7 +63,7 @@ public final class Position {
     }
 
     void trade(boolean buy, long lots, long value, long fee, MarkPrices prices) {
-        basis = basis.change(buy ? lots : -lots, fee, prices);
+        basis = basis.change(buy ? lots : -lots, BigInteger.valueOf(buy ? value : -value), fee, prices);
         if (buy) {
             bought += lots;
             boughtValue = boughtValue.add(BigInteger.valueOf(value));

@@ -1,5 +1,6 @@
 package dev.bourse.gateway.model;
 
+import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.snapshot.StateReader;
 import dev.bourse.exchange.snapshot.StateWriter;
@@ -30,7 +31,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  */
 public final class ReadModel implements ExchangeModel {
     /** The version of the format of {@link #save}. Increase it with every change of the format. */
-    public static final int LAYOUT = 6;
+    public static final int LAYOUT = 7;
 
     private final Bounds bounds;
     private final Consumer<AccountEvent> listener;
@@ -48,6 +49,7 @@ public final class ReadModel implements ExchangeModel {
     final LinkedHashSet<Account> pending = new LinkedHashSet<>();
     final MarketPlan plan = new MarketPlan();
     final Transfers transfers;
+    final FirmDirectory firms;
     private final OutputDecoder decoder = new OutputDecoder(new OutputApplier(this));
     long applied;
     int highestAccount;
@@ -67,6 +69,7 @@ public final class ReadModel implements ExchangeModel {
     public ReadModel(Bounds bounds, Consumer<AccountEvent> listener) {
         this.bounds = bounds;
         transfers = new Transfers(assets, bounds.orders());
+        firms = new FirmDirectory(this, bounds.orders());
         this.listener = listener;
     }
 
@@ -103,6 +106,11 @@ public final class ReadModel implements ExchangeModel {
     /** The trading hours of the market. */
     public MarketPlan plan() {
         return plan;
+    }
+
+    /** Firms and their allocations. */
+    public FirmDirectory firms() {
+        return firms;
     }
 
     /** Deposits and withdrawals. */
@@ -175,7 +183,7 @@ public final class ReadModel implements ExchangeModel {
         return Optional.ofNullable(accounts.get(id));
     }
 
-    /** The highest account number. */
+    /** The highest account number below those of firms. */
     public int highestAccount() {
         return highestAccount;
     }
@@ -223,7 +231,7 @@ public final class ReadModel implements ExchangeModel {
     }
 
     Account accountOf(int id) {
-        highestAccount = Math.max(highestAccount, id);
+        highestAccount = id < Accounts.FIRST_OF_FIRMS ? Math.max(highestAccount, id) : highestAccount;
         return accounts.computeIfAbsent(id, Account::new);
     }
 
@@ -247,16 +255,14 @@ public final class ReadModel implements ExchangeModel {
     void add(Order order) {
         Account account = accountOf(order.account);
         orders.put(order.id(), order);
-        account.open.put(order.id(), order);
-        account.orders.put(order.id(), order);
+        account.add(order);
         if (!order.clientOrderId().isEmpty()) {
             account.byClientOrderId.put(order.clientOrderId(), order);
         }
     }
 
     void end(Order order) {
-        Account account = accountOf(order.account);
-        account.open.remove(order.id());
+        accountOf(order.account).end(order);
         ended.add(order);
         if (ended.size() > bounds.orders()) {
             delete(ended.remove());
@@ -269,22 +275,19 @@ public final class ReadModel implements ExchangeModel {
     }
 
     void store(AccountEvent event) {
-        Account account = accountOf(event.order().account);
         events.add(event);
-        account.events.add(event);
+        accountOf(event.order().account).store(event);
         if (events.size() > bounds.events()) {
             // The oldest event of all accounts is also the oldest of its own account.
             AccountEvent oldest = events.remove();
-            Account owner = accountOf(oldest.order().account);
-            owner.events.removeFirst();
-            owner.forgotten = oldest.sequence();
+            accountOf(oldest.order().account).forgetOldest(oldest);
         }
     }
 
     private void delete(Order order) {
         Account account = accountOf(order.account);
         orders.remove(order.id());
-        account.orders.remove(order.id());
+        account.delete(order);
         account.byClientOrderId.remove(order.clientOrderId(), order);
     }
 }

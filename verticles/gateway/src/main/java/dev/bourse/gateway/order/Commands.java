@@ -3,14 +3,17 @@ package dev.bourse.gateway.order;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.message.TransferKey;
 import dev.bourse.exchange.order.OrderOptions;
+import dev.bourse.exchange.protocol.AllocationState;
 import dev.bourse.exchange.protocol.DayOverride;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.PlaceOrderEncoder;
+import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
+import dev.bourse.exchange.state.Allocation;
 import dev.bourse.gateway.model.Limits;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -78,6 +81,27 @@ public final class Commands {
     /** Opens an account. */
     public byte[] open(int account) {
         return copy(writer.openAccount(++correlationId, account));
+    }
+
+    /** Creates or changes a firm. */
+    public byte[] setFirm(String name, int maxAccounts) {
+        return copy(writer.firms().setFirm(++correlationId, name, maxAccounts));
+    }
+
+    /** Opens an account of a firm. */
+    public byte[] openInFirm(int firm, String name, boolean block) {
+        return copy(writer.firms().openAccount(++correlationId, firm, name, block));
+    }
+
+    /** Passes trades of a block account on to an account or to another firm. */
+    public byte[] allocate(int account, String reference, int instrument, Side side, long lots, int receiver) {
+        return copy(writer.firms().allocate(++correlationId, account, reference, instrument, side, lots, receiver));
+    }
+
+    /** Books, refuses or cancels a give-up. */
+    public byte[] endGiveUp(Allocation giveUp, AllocationState state, int receiver) {
+        TransferKey key = new TransferKey(giveUp.account(), giveUp.id(), giveUp.reference());
+        return copy(writer.firms().endGiveUp(++correlationId, key, state, receiver));
     }
 
     /** Sets an account's verification state. */

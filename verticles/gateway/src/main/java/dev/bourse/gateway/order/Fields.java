@@ -4,6 +4,7 @@ import dev.bourse.gateway.model.Step;
 import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
 import java.math.BigDecimal;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -179,6 +180,19 @@ public final class Fields {
                     throw invalid(name, "a list of objects");
                 })
                 .toList();
+    }
+
+    /** A list of whole numbers, empty if the field is absent. */
+    public List<Long> wholes(String name, long min, long max) {
+        if (!has(name)) {
+            return List.of();
+        }
+        if (value(name) instanceof List<?> list) {
+            return list.stream()
+                    .map(item -> new Fields(Collections.singletonMap(name, item)).whole(name, min, max))
+                    .toList();
+        }
+        throw invalid(name, "a list of whole numbers");
     }
 
     /** A list of texts, each of at most 64 characters. */

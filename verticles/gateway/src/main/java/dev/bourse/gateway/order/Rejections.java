@@ -22,10 +22,16 @@ public final class Rejections {
                 : switch (reason) {
                     case PRICE_COLLAR ->
                         (buy ? "at most " : "at least ") + instrument.tick().text(allowed);
-                    case MAX_ORDER_QUANTITY, MAX_POSITION, MAX_DAY_VOLUME ->
-                        "at most " + instrument.lot().text(allowed);
-                    case MAX_ORDER_VALUE -> "at most " + instrument.quote().text(allowed);
-                    case MAX_OPEN_ORDERS, ORDER_RATE -> "at most " + allowed;
+                    case MAX_ORDER_QUANTITY,
+                            MAX_POSITION,
+                            MAX_DAY_VOLUME,
+                            FIRM_MAX_ORDER_QUANTITY,
+                            FIRM_MAX_POSITION,
+                            FIRM_MAX_DAY_VOLUME,
+                            EXCEEDS_UNALLOCATED -> "at most " + instrument.lot().text(allowed);
+                    case MAX_ORDER_VALUE, FIRM_MAX_ORDER_VALUE ->
+                        "at most " + instrument.quote().text(allowed);
+                    case MAX_OPEN_ORDERS, ORDER_RATE, FIRM_MAX_OPEN_ORDERS, FIRM_ORDER_RATE -> "at most " + allowed;
                     default -> "";
                 };
         return problem(reason, limit.isEmpty() ? "" : ", allowed is " + limit);
@@ -33,8 +39,8 @@ public final class Rejections {
 
     private static Problem problem(RejectReason reason, String limit) {
         ErrorCode code = code(reason);
-        Problem problem =
-                Problem.of(code, code.meaning() + limit).retryAfter(reason == RejectReason.ORDER_RATE ? 1 : 0);
+        Problem problem = Problem.of(code, code.meaning() + limit)
+                .retryAfter(reason == RejectReason.ORDER_RATE || reason == RejectReason.FIRM_ORDER_RATE ? 1 : 0);
         String field = field(reason);
         return field == null ? problem : problem.field(field);
     }
@@ -56,6 +62,9 @@ public final class Rejections {
             case INVALID_PRICE, PRICE_COLLAR, WOULD_TRADE -> "price";
             case INVALID_QUANTITY, MAX_ORDER_QUANTITY, MAX_POSITION, MAX_DAY_VOLUME, INSUFFICIENT_SHARES, CANNOT_FILL ->
                 "quantity";
+            case FIRM_MAX_ORDER_QUANTITY, FIRM_MAX_POSITION, FIRM_MAX_DAY_VOLUME, EXCEEDS_UNALLOCATED -> "quantity";
+            case ACCOUNT_IS_FIRM -> "account";
+            case INVALID_RECEIVER -> "receiver";
             case INVALID_STOP_LIMIT_PRICE -> "stopLimitPrice";
             case INVALID_STOP_PRICE, INVALID_OCO -> "stopPrice";
             case INVALID_DISPLAY_QUANTITY -> "displayQuantity";

@@ -1,8 +1,10 @@
 package dev.bourse.gateway.service;
 
+import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.identity.AccountClaim;
 import dev.bourse.gateway.identity.KycDocument;
 import dev.bourse.gateway.identity.User;
@@ -11,6 +13,7 @@ import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.Rejections;
+import dev.bourse.shared.access.Role;
 import dev.bourse.shared.http.Reply;
 import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
@@ -70,6 +73,9 @@ public final class AccountCalls {
     private Future<Reply> open(Request request) {
         List<KycDocument> documents = request.body().list("documents", MAX_DOCUMENTS, AccountCalls::document);
         User user = users.user(request.principal().user()).orElseThrow();
+        if (user.membership().isPresent()) {
+            throw Problem.of(ErrorCode.ACCOUNT_EXISTS, "A member of a firm uses the accounts of the firm");
+        }
         return exchange.caughtUp().compose(caughtUp -> {
             Optional<Account> existing =
                     user.claim().flatMap(claim -> exchange.model().account(claim.account()));
@@ -124,6 +130,9 @@ public final class AccountCalls {
     /** A number that is free here, also if other accounts are opened at the same time. */
     private int nextNumber() {
         lastNumber = Math.max(lastNumber, Math.max(exchange.model().highestAccount(), users.highestAccount())) + 1;
+        if (lastNumber >= Accounts.FIRST_OF_FIRMS) {
+            throw Rejections.problem(RejectReason.CAPACITY);
+        }
         return lastNumber;
     }
 
@@ -184,9 +193,13 @@ public final class AccountCalls {
     }
 
     private Future<Reply> killSwitch(Request request) {
-        int account = accounts.account((int) request.parameters().whole("account", 1, MAX_ACCOUNT))
+        int account = accounts.account(accounts.named(request, Fields.ABSENT, FirmRight.LIMIT))
                 .id();
         Fields body = request.body();
+        if (!body.flag("engaged") && request.principal().role() != Role.OPERATOR) {
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "Only an operator can release a kill switch")
+                    .field("engaged");
+        }
         return exchange.reply(
                 exchange.commands().kill(account, body.flag("engaged")),
                 answer -> Reply.ok(Documents.account(accounts.account(account), exchange.model())));

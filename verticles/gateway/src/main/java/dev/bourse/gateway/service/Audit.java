@@ -26,9 +26,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records calls in the audit log: all calls of operators except monitoring, and calls of any user that concern
- * credentials. An operator's call is on disk before it is executed, and is rejected if it cannot be recorded. Runs on
- * the gateway's context.
+ * Records calls in the audit log: all calls of operators except monitoring, changes by members of firms except orders,
+ * and calls of any user that concern credentials. An operator's call is on disk before it is executed, and is rejected
+ * if it cannot be recorded. Runs on the gateway's context.
  */
 public final class Audit {
     private static final Pattern SECRET = Pattern.compile("(?i)password|secret|token|signature|content");
@@ -53,6 +53,17 @@ public final class Audit {
     private static final Set<Call> MONITORING =
             EnumSet.of(Call.SYSTEM, Call.QUEUES, Call.LATENCY, Call.BURSTS, Call.BREACHES, Call.BREACH, Call.KILLS);
 
+    /** Calls that are recorded if a member of a firm makes them. */
+    private static final Set<Call> OF_FIRMS = EnumSet.of(
+            Call.OPEN_FIRM_ACCOUNTS,
+            Call.CLOSE_ACCOUNT,
+            Call.SET_ACCOUNT_LIMITS,
+            Call.KILL_SWITCH,
+            Call.ALLOCATE,
+            Call.END_GIVE_UP,
+            Call.REQUEST_DEPOSIT,
+            Call.WITHDRAW);
+
     private final AuditLog log;
     private final ChangedValues values;
     private final Clock clock;
@@ -66,7 +77,7 @@ public final class Audit {
     /** Executes a call, and records it if it belongs in the log. */
     Future<Reply> record(Call call, Request request, Supplier<Future<Reply>> answer) {
         Principal principal = request.principal();
-        if (PERSONAL.contains(call) || !isRecorded(call, principal.role())) {
+        if (PERSONAL.contains(call) || !isRecorded(call, principal)) {
             return answer.get();
         }
         AuditEntry entry = entry(call, request);
@@ -114,9 +125,13 @@ public final class Audit {
 
     /** Answers queries of the log. */
     Future<Reply> read(Request request) {
-        Fields parameters = request.parameters();
+        return readSince(request.parameters(), request.parameters().whole("startTime", 0, Long.MAX_VALUE, 0) / 1_000);
+    }
+
+    /** Answers a query of the entries from a time on. */
+    Future<Reply> readSince(Fields parameters, long startMillis) {
         AuditQuery query = new AuditQuery(
-                parameters.whole("startTime", 0, Long.MAX_VALUE, 0) / 1_000,
+                startMillis,
                 parameters.whole("endTime", 0, Long.MAX_VALUE, Long.MAX_VALUE) / 1_000,
                 parameters.text("user", MAX_NAME_LENGTH, ""),
                 parameters.text("call", MAX_NAME_LENGTH, ""),
@@ -148,10 +163,11 @@ public final class Audit {
                 });
     }
 
-    private static boolean isRecorded(Call call, Role role) {
+    private boolean isRecorded(Call call, Principal principal) {
         // The refresh of a session is no new information.
         return (call.scope() == Scope.CREDENTIALS && call != Call.REFRESH)
-                || (role == Role.OPERATOR && !call.allows(Role.PUBLIC) && !MONITORING.contains(call));
+                || (OF_FIRMS.contains(call) && values.isMember(principal.user()))
+                || (principal.role() == Role.OPERATOR && !call.allows(Role.PUBLIC) && !MONITORING.contains(call));
     }
 
     private AuditEntry entry(Call call, Request request) {

@@ -28,8 +28,8 @@ public final class ChangedValues {
         return switch (call) {
             case CREATE_KEY, REVOKE_KEY, CHANGE_PASSWORD ->
                 user(request.principal().user());
-            case CREATE_USER -> user(text(request.body(), "user"));
-            case CHANGE_USER, CHANGE_ROLE, RESET_PASSWORD, END_SESSIONS, REVOKE_USER_KEY ->
+            case CREATE_USER, ADD_MEMBER -> user(text(request.body(), "user"));
+            case CHANGE_USER, CHANGE_MEMBER, CHANGE_ROLE, RESET_PASSWORD, END_SESSIONS, REVOKE_USER_KEY ->
                 user(text(request.parameters(), "user"));
             case VERIFY, KILL_SWITCH -> account(text(request.parameters(), "account"));
             case DEPOSIT -> account(text(request.body(), "account"));
@@ -42,6 +42,10 @@ public final class ChangedValues {
         };
     }
 
+    boolean isMember(String user) {
+        return users.user(user).flatMap(User::membership).isPresent();
+    }
+
     private Optional<JsonObject> user(String name) {
         return users.user(name).map(ChangedValues::document);
     }
@@ -50,7 +54,9 @@ public final class ChangedValues {
         return number.matches("\\d{1,9}")
                 ? exchange.model()
                         .account(Integer.parseInt(number))
-                        .map(account -> Documents.account(account, exchange.model()))
+                        .map(account -> account.isFirm()
+                                ? FirmDocuments.summary(account)
+                                : Documents.account(account, exchange.model()))
                 : Optional.empty();
     }
 
@@ -71,6 +77,7 @@ public final class ChangedValues {
                 // A higher number means that the sessions have ended.
                 .put("sessionGeneration", user.credentials().generation());
         user.claim().map(AccountClaim::account).ifPresent(account -> json.put("account", account));
+        user.membership().ifPresent(member -> json.put("membership", FirmDocuments.membership(member)));
         return json;
     }
 

@@ -1,5 +1,6 @@
 package dev.bourse.gateway.service;
 
+import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.gateway.identity.KycDocument;
 import dev.bourse.gateway.model.Account;
@@ -39,6 +40,7 @@ public final class Documents {
                 .put("status", Fields.word(order.status()))
                 .put("creationTime", order.createdMicros())
                 .put("updateTime", order.updatedMicros());
+        putAccount(json, order);
         putPrice(json, "price", instrument, order.price());
         OptionDocuments.putOptions(json, order, order.stopPrice());
         if (order.isTriggered()) {
@@ -98,6 +100,7 @@ public final class Documents {
                 .put("orderId", String.valueOf(order.id()))
                 .put("symbol", instrument.symbol())
                 .put("side", Fields.word(order.side()));
+        putAccount(json, order);
         putId(json, order.clientOrderId());
         return switch (event) {
             case AccountEvent.Accepted accepted -> accepted(json.put("event", "accepted"), accepted);
@@ -142,20 +145,19 @@ public final class Documents {
                 .put("side", Fields.word(order.side()))
                 .put("time", executed.timeMicros())
                 .put("sequence", executed.sequence());
+        putAccount(json, order);
         return executed(putId(json, order.clientOrderId()), executed);
     }
 
     static JsonObject account(Account account, ReadModel model) {
         JsonArray balances = new JsonArray();
-        account.balances()
+        (account.isFirm() ? model.firms().get(account.id()).balances() : account.balances())
                 .forEach((id, balance) -> model.asset(id).ifPresent(asset -> balances.add(balance(asset, balance))));
-        return new JsonObject()
-                .put("account", account.id())
-                .put("verification", Fields.word(account.kyc()))
-                .put("killed", account.isKilled())
-                .put("closed", account.isClosed())
-                .put("balances", balances)
-                .put("sequence", model.applied());
+        JsonObject json = FirmDocuments.summary(account);
+        if (account.isBlock()) {
+            json.put("unallocated", FirmDocuments.unallocated(account, model));
+        }
+        return json.put("balances", balances).put("sequence", model.applied());
     }
 
     static JsonObject transfer(Transfer transfer) {
@@ -222,6 +224,13 @@ public final class Documents {
                 .put("value", instrument.quote().text(fill.value()))
                 .put("fee", instrument.quote().text(fill.fee()))
                 .put("liquidity", Fields.word(executed.liquidity()));
+    }
+
+    /** Only members of firms see orders of several accounts side by side. */
+    private static void putAccount(JsonObject json, Order order) {
+        if (order.account() >= Accounts.FIRST_OF_FIRMS) {
+            json.put("account", order.account());
+        }
     }
 
     private static JsonObject putId(JsonObject json, String clientOrderId) {

@@ -34,9 +34,14 @@ public final class EventCalls {
         calls.put(Call.EVENTS, this::page);
     }
 
-    /** The caller's account. */
+    /** The caller's own account or firm. A stream leaves out the events that the caller may not read. */
     public Account account(Principal principal) {
-        return accounts.account(accounts.own(principal));
+        return accounts.account(accounts.home(principal));
+    }
+
+    /** The account that a subscription names, otherwise the caller's own account or firm. */
+    public Account account(Principal principal, Fields subscription) {
+        return subscription.has("account") ? accounts.read(principal, subscription) : account(principal);
     }
 
     /**
@@ -74,7 +79,7 @@ public final class EventCalls {
     /** The events that a WebSocket client would get. */
     private Future<Reply> page(Request request) {
         Fields parameters = request.parameters();
-        Account account = account(request.principal());
+        Account account = accounts.read(request.principal(), parameters);
         long after = parameters.whole("after", 0, Long.MAX_VALUE, account.forgotten());
         int limit = ReadCalls.limit(parameters);
         return above(account, after).map(reached -> {

@@ -8,7 +8,6 @@ import dev.bourse.gateway.identity.Signatures;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.shared.access.Role;
 import dev.bourse.shared.http.Reply;
 import dev.bourse.shared.http.limit.Network;
 import dev.bourse.shared.http.problem.ErrorCode;
@@ -62,7 +61,7 @@ public final class KeyCalls {
                 IdentityCalls.id(random),
                 body.text("label", 64, ""),
                 now,
-                scopes(body, user.role()),
+                scopes(body, user),
                 networks(body),
                 body.has("expireTime") ? body.whole("expireTime", 1_000 * now + 1, MAX_EXPIRE_TIME) / 1_000 : 0);
         return changes.change(user.name(), newest -> newest.withKey(key))
@@ -99,8 +98,8 @@ public final class KeyCalls {
     }
 
     /** The requested scopes. The default is all scopes that the role can use, except to withdraw. */
-    private static Set<Scope> scopes(Fields body, Role role) {
-        EnumSet<Scope> allowed = switch (role) {
+    private static Set<Scope> scopes(Fields body, User user) {
+        EnumSet<Scope> allowed = switch (user.role()) {
             case TRADER -> EnumSet.of(Scope.READ, Scope.TRADE, Scope.WITHDRAW);
             case OPERATOR -> EnumSet.of(Scope.READ, Scope.OPERATE);
             case AUDITOR, PUBLIC -> EnumSet.of(Scope.READ);
@@ -109,6 +108,7 @@ public final class KeyCalls {
             allowed.remove(Scope.WITHDRAW);
             return allowed;
         }
+        user.membership().ifPresent(member -> allowed.add(Scope.OPERATE));
         EnumSet<Scope> requested = EnumSet.noneOf(Scope.class);
         for (String word : body.texts("scopes", Scope.values().length)) {
             requested.add(Scope.ofKey(word)

@@ -2,19 +2,12 @@ package dev.bourse.gateway.service;
 
 import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.service.OrderCalls.Prepared;
 import dev.bourse.shared.http.Reply;
-import dev.bourse.shared.http.Responses;
-import dev.bourse.shared.http.problem.Problem;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Executes batches of orders, changes and cancellations. A batch is one entry of the exchange's log. Each command has
@@ -46,24 +39,7 @@ final class OrderBatches {
     }
 
     private Future<Reply> execute(Request request, List<Fields> commands) {
-        List<byte[]> sent = new ArrayList<>();
-        List<Function<List<CommittedAnswer>, Future<Reply>>> replies = new ArrayList<>();
-        for (Fields command : commands) {
-            try {
-                Prepared prepared = prepare(request, command);
-                int position = sent.size();
-                sent.add(prepared.command());
-                replies.add(answers -> prepared.reply().apply(answers.get(position)));
-            } catch (Problem invalid) {
-                replies.add(answers -> Future.failedFuture(invalid));
-            }
-        }
-        Future<List<CommittedAnswer>> answered =
-                sent.isEmpty() ? Future.succeededFuture(List.of()) : exchange.submitTogether(sent);
-        return answered.compose(committed -> Future.all(replies.stream()
-                        .map(reply -> result(answered.compose(reply)))
-                        .toList()))
-                .map(results -> Reply.ok(new JsonObject().put("results", new JsonArray(results.list()))));
+        return CommandBatches.execute(exchange, commands, command -> prepare(request, command), "order");
     }
 
     private Prepared prepare(Request request, Fields command) {
@@ -74,15 +50,5 @@ final class OrderBatches {
         return command.has("place")
                 ? orders.place(request, command.fields("place"))
                 : orders.cancel(request, command.fields("cancel"));
-    }
-
-    private static Future<JsonObject> result(Future<Reply> reply) {
-        return reply.map(done -> new JsonObject().put("status", done.status()).put("order", done.body()))
-                .otherwise(failure -> {
-                    JsonObject problem = Responses.document(Responses.problem(failure, 0));
-                    return new JsonObject()
-                            .put("status", problem.getValue("status"))
-                            .put("problem", problem);
-                });
     }
 }

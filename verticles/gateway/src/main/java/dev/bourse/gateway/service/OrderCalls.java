@@ -5,6 +5,7 @@ import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
@@ -25,7 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Places, changes and cancels orders of the caller's own account. What an answer contains is committed. */
+/** Places, changes and cancels orders of the caller's accounts. What an answer contains is committed. */
 public final class OrderCalls {
     private final ExchangeService exchange;
     private final AccountAccess accounts;
@@ -53,7 +54,8 @@ public final class OrderCalls {
                 .put(Call.CANCEL_ORDERS, this::cancelOrders)
                 .put(
                         Call.CANCEL_ALL,
-                        request -> cancelAll(exchange.commands().cancelAll(accounts.own(request.principal()))));
+                        request -> cancelAll(exchange.commands()
+                                .cancelAll(accounts.named(request, Fields.ABSENT, FirmRight.CANCEL))));
     }
 
     private Future<Reply> execute(Prepared prepared) {
@@ -61,14 +63,14 @@ public final class OrderCalls {
     }
 
     private Future<Reply> preview(Request request) {
-        int account = accounts.own(request.principal());
+        int account = accounts.trading(request);
         NewOrder order = NewOrder.of(request.body(), exchange.model(), request.connectionId());
         return exchange.submit(exchange.commands().preview(account, order))
                 .map(answer -> Reply.ok(OptionDocuments.preview(order, answer)));
     }
 
     private Future<Reply> cancelAfter(Request request) {
-        int account = accounts.own(request.principal());
+        int account = accounts.trading(request);
         long seconds = request.body().whole("seconds", 0, Integer.MAX_VALUE);
         return exchange.execute(exchange.commands().cancelAfter(account, seconds))
                 .map(answer -> {
@@ -83,7 +85,7 @@ public final class OrderCalls {
     }
 
     Prepared place(Request request, Fields body) {
-        int account = accounts.own(request.principal());
+        int account = accounts.named(request, body, FirmRight.TRADE);
         NewOrder order = NewOrder.of(body, exchange.model(), request.connectionId());
         return new Prepared(exchange.commands().place(account, order), answer -> {
             boolean duplicate = CommandOutcome.of(answer, 0)
@@ -126,7 +128,7 @@ public final class OrderCalls {
 
     /** The answer comes from the read model, which also has earlier executions of the order. */
     Prepared replace(Request request, Fields parameters, Fields body) {
-        int account = accounts.own(request.principal());
+        int account = accounts.named(request, parameters, FirmRight.TRADE);
         Order order = accounts.order(account, OrderReference.of(parameters, "id"));
         Step tick = order.instrument().tick();
         byte[] command = exchange.commands()
@@ -144,7 +146,7 @@ public final class OrderCalls {
 
     /** Does not wait for the read model, because a cancellation is final. */
     Prepared cancel(Request request, Fields parameters) {
-        int account = accounts.own(request.principal());
+        int account = accounts.named(request, parameters, FirmRight.CANCEL);
         OrderReference name = OrderReference.of(parameters, "id");
         return new Prepared(exchange.commands().cancel(account, name), answer -> {
             CommandOutcome outcome = CommandOutcome.of(answer, name.id());
@@ -158,7 +160,7 @@ public final class OrderCalls {
     }
 
     private Future<Reply> cancelOrders(Request request) {
-        int account = accounts.own(request.principal());
+        int account = accounts.named(request, Fields.ABSENT, FirmRight.CANCEL);
         return cancelAll(exchange.commands()
                 .cancelAll(
                         account,

@@ -124,7 +124,8 @@ public final class ReadCalls {
     }
 
     private Reply positions(Request request) {
-        return Reply.ok(PositionDocuments.of(account(request), exchange.model()));
+        return Reply.ok(
+                PositionDocuments.of(accounts.readSingle(request.principal(), request.parameters()), exchange.model()));
     }
 
     private Reply instruments() {

@@ -2,6 +2,7 @@ package dev.bourse.gateway.service;
 
 import dev.bourse.exchange.message.MarketCommandWriter;
 import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Limits;
 import dev.bourse.gateway.model.ListedInstrument;
@@ -10,6 +11,7 @@ import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.gateway.order.PartialUpdate;
+import dev.bourse.shared.access.Role;
 import dev.bourse.shared.http.Reply;
 import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
@@ -21,7 +23,7 @@ import io.vertx.core.json.JsonObject;
  * next order on. Its answer has the values before and after the change.
  */
 public final class RiskCalls {
-    private static final int MAX_ACCOUNT = (1 << 22) - 1;
+
     private static final int FULL_BPS = 10_000;
 
     private final ExchangeService exchange;
@@ -58,7 +60,11 @@ public final class RiskCalls {
     }
 
     private Future<Reply> setAccountLimits(Request request) {
-        int account = account(request);
+        int account = account(request, FirmRight.LIMIT);
+        if (accounts.account(account).isFirm() && request.principal().role() != Role.OPERATOR) {
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "Only an operator can set the limits of a firm")
+                    .field("account");
+        }
         Fields body = notEmpty(request.body());
         Limits limits = new Limits(
                 PartialUpdate.limit(body, "maxOpenOrders", Integer.MAX_VALUE),
@@ -73,7 +79,7 @@ public final class RiskCalls {
     }
 
     private Future<Reply> closeAccount(Request request) {
-        int account = account(request);
+        int account = account(request, FirmRight.MANAGE);
         return changed(
                 exchange.commands().close(account),
                 answer -> new JsonObject()
@@ -194,9 +200,8 @@ public final class RiskCalls {
         return body;
     }
 
-    private int account(Request request) {
-        return accounts.account((int) request.parameters().whole("account", 1, MAX_ACCOUNT))
-                .id();
+    private int account(Request request, FirmRight right) {
+        return accounts.account(accounts.named(request, Fields.ABSENT, right)).id();
     }
 
     private ListedInstrument instrument(Request request) {

@@ -6,6 +6,7 @@ import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
 import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.Transfer;
@@ -53,7 +54,9 @@ public final class TransferCalls {
     public void addTo(Calls calls) {
         calls.put(Call.DEPOSIT, this::deposit)
                 .put(Call.REQUEST_DEPOSIT, this::requestDeposit)
-                .put(Call.WITHDRAW, request -> withdraw(request, accounts.own(request.principal())))
+                .put(
+                        Call.WITHDRAW,
+                        request -> withdraw(request, accounts.named(request, Fields.ABSENT, FirmRight.TRANSFER)))
                 .put(Call.WITHDRAW_FEES, request -> withdraw(request, Accounts.EXCHANGE))
                 .put(Call.TRANSFERS, request -> exchange.caughtUp().map(caughtUp -> transfers(request)))
                 .put(Call.CHANGE_TRANSFER, request -> exchange.caughtUp().compose(caughtUp -> change(request)))
@@ -75,7 +78,7 @@ public final class TransferCalls {
 
     private Future<Reply> requestDeposit(Request request) {
         Fields body = request.body();
-        int account = accounts.own(request.principal());
+        int account = accounts.named(request, Fields.ABSENT, FirmRight.TRANSFER);
         Asset asset = asset(body);
         return transfer(
                 body,
@@ -138,7 +141,7 @@ public final class TransferCalls {
     private Reply transfers(Request request) {
         Fields parameters = request.parameters();
         Optional<Account> account = request.principal().role() == Role.TRADER || parameters.has("account")
-                ? Optional.of(accounts.read(request.principal(), parameters))
+                ? Optional.of(accounts.readSingle(request.principal(), parameters))
                 : Optional.empty();
         Predicate<Transfer> filter = filter(parameters);
         long before = parameters.whole("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);

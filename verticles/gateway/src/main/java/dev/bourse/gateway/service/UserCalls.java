@@ -1,6 +1,7 @@
 package dev.bourse.gateway.service;
 
 import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.identity.FirmMembership;
 import dev.bourse.gateway.identity.Sessions;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
@@ -16,6 +17,7 @@ import io.vertx.core.json.JsonObject;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiFunction;
 
 /** Manages users for operators. Each change takes effect at once, also on open connections. */
 public final class UserCalls {
@@ -65,6 +67,17 @@ public final class UserCalls {
     private Future<Reply> create(Request request) {
         Fields body = request.body();
         Role role = body.choice("role", ROLES);
+        return create(body, (name, hash) -> User.created(name, role, clock.millis(), hash, false))
+                .map(user ->
+                        Reply.created(new JsonObject().put("user", user.name()).put("role", role.word())));
+    }
+
+    /** Creates a member of a firm with the name and the password in a body. */
+    Future<User> createMember(Fields body, FirmMembership membership) {
+        return create(body, (name, hash) -> User.member(name, clock.millis(), hash, membership));
+    }
+
+    private Future<User> create(Fields body, BiFunction<String, String, User> ofNameAndHash) {
         String name = IdentityCalls.newName(body, users);
         String password = IdentityCalls.newPassword(body, "password");
         if (users.all().size() - users.registered() >= maxUsers) {
@@ -72,8 +85,8 @@ public final class UserCalls {
         }
         return passwords
                 .hash(password)
-                .compose(hash -> changes.create(User.created(name, role, clock.millis(), hash, false)))
-                .map(added -> Reply.created(new JsonObject().put("user", name).put("role", role.word())));
+                .map(hash -> ofNameAndHash.apply(name, hash))
+                .compose(user -> changes.create(user).map(user));
     }
 
     private Future<Reply> list(Request request) {
@@ -112,10 +125,10 @@ public final class UserCalls {
         if (isLastOperator(user)) {
             throw Problem.of(ErrorCode.LAST_OPERATOR, "The last operator must stay one. Create another one first");
         }
-        if (user.claim().isPresent() || InternalUsers.isInternal(user)) {
+        if (user.affiliation().isPresent() || InternalUsers.isInternal(user)) {
             throw Problem.of(
                             ErrorCode.CONFLICT,
-                            "The owner of an account and the user of a program keep their roles. Create another user")
+                            "Owners of accounts, members of firms and programs keep their roles. Create another user")
                     .field("role");
         }
         return user.withRole(role);
@@ -181,6 +194,7 @@ public final class UserCalls {
                 .put("enabled", user.enabled())
                 .put("keys", user.credentials().keys().size());
         user.claim().ifPresent(claim -> json.put("account", claim.account()));
+        user.membership().ifPresent(member -> json.put("firm", member.firm()));
         return json;
     }
 }

@@ -149,7 +149,7 @@ public final class Sockets implements SocketServer.Service<Client> {
     private Future<Reply> subscribe(Client client, Fields message) {
         Call.EVENTS.check(client.principal());
         exchange.requireCurrent();
-        Account account = events.account(client.principal());
+        Account account = events.account(client.principal(), message);
         long after = message.whole("after", 0, Long.MAX_VALUE, exchange.model().applied());
         return events.above(account, after).map(reached -> {
             if (!client.isClosed()) {

@@ -1,7 +1,9 @@
 package dev.bourse.gateway.storage;
 
+import dev.bourse.gateway.access.FirmRole;
 import dev.bourse.gateway.access.Scope;
 import dev.bourse.gateway.identity.AccountClaim;
+import dev.bourse.gateway.identity.FirmMembership;
 import dev.bourse.gateway.identity.Key;
 import dev.bourse.gateway.identity.KycDocument;
 import dev.bourse.gateway.identity.User;
@@ -44,6 +46,17 @@ final class UserJson {
                                 .put("decision", claim.decision())
                                 .put("operator", claim.operator())
                                 .put("reason", claim.reason())));
+        user.membership()
+                .ifPresent(member -> json.put(
+                        "membership",
+                        new JsonObject()
+                                .put("firm", member.firm())
+                                .put("role", member.role().name())
+                                .put(
+                                        "accounts",
+                                        new JsonArray(member.accounts().stream()
+                                                .sorted()
+                                                .toList()))));
         return json.encode();
     }
 
@@ -62,7 +75,9 @@ final class UserJson {
                         json.getLong("generation"),
                         objects(json, "keys").stream().map(UserJson::key).toList(),
                         texts(json, "addresses")),
-                claim == null ? Optional.empty() : Optional.of(claim(claim)));
+                claim == null
+                        ? Optional.ofNullable(json.getJsonObject("membership")).map(UserJson::membership)
+                        : Optional.of(claim(claim)));
     }
 
     private static JsonObject key(Key key) {
@@ -91,6 +106,13 @@ final class UserJson {
                         .collect(Collectors.toSet()),
                 texts(json, "networks").stream().map(Network::parse).toList(),
                 json.getLong("expires"));
+    }
+
+    private static FirmMembership membership(JsonObject json) {
+        return new FirmMembership(
+                json.getInteger("firm"),
+                FirmRole.valueOf(text(json, "role")),
+                texts(json, "accounts").stream().map(Integer::valueOf).collect(Collectors.toSet()));
     }
 
     private static AccountClaim claim(JsonObject json) {

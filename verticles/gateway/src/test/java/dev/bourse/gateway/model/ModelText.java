@@ -1,5 +1,6 @@
 package dev.bourse.gateway.model;
 
+import dev.bourse.exchange.protocol.AllocationState;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,6 +53,13 @@ final class ModelText {
                         + each.updatedMicros()));
         for (Account account : accounts(model)) {
             lines.add(account.id() + " " + account.kyc() + " " + account.isKilled() + " " + account.isClosed());
+            lines.add(account.name() + " of " + account.firm() + " "
+                    + model.firms().unallocated(account));
+            if (account.isFirm()) {
+                model.firms().get(account.id()).allocationsBefore(Long.MAX_VALUE).stream()
+                        .filter(allocation -> allocation.state() == AllocationState.PENDING)
+                        .forEach(allocation -> lines.add(allocation.toString()));
+            }
             model.assets()
                     .forEach(asset -> lines.add(account.balance(asset).available() + " "
                             + account.balance(asset).held() + " " + asset.symbol()));
@@ -96,6 +104,10 @@ final class ModelText {
         List<Account> accounts = new ArrayList<>();
         for (int id = 1; id <= model.highestAccount(); id++) {
             model.account(id).ifPresent(accounts::add);
+        }
+        for (Firm firm : model.firms().all()) {
+            accounts.add(firm.whole);
+            accounts.addAll(firm.accounts().values());
         }
         return accounts;
     }

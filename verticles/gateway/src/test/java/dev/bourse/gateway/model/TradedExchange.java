@@ -1,8 +1,10 @@
 package dev.bourse.gateway.model;
 
+import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.message.TransferKey;
+import dev.bourse.exchange.protocol.AllocationState;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.OrderType;
@@ -14,20 +16,28 @@ import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.simulation.RandomOptions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A core on which four accounts trade two instruments at random, with its outputs. The same seed gives the same trades.
+ * A core on which four accounts and two firms trade two instruments at random, with its outputs. The same seed gives
+ * the same trades.
  */
 final class TradedExchange {
     private static final int ACCOUNTS = 4;
     private static final int ASSETS = 3;
+    private static final int FIRM = Accounts.FIRST_OF_FIRMS;
+    /** Each firm is followed by its block account and a customer. */
+    private static final int[] TRADERS = {1, 2, 3, 4, FIRM + 1, FIRM + 2, FIRM + 4, FIRM + 5};
 
     final ExchangeCore core = new ExchangeCore(16);
     /** The latest withdrawal. */
     private TransferKey transfer = new TransferKey(1, 1, "none");
+
+    private TransferKey giveUp = transfer;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
     private final CommandWriter writer = new CommandWriter(buffer);
@@ -36,7 +46,7 @@ final class TradedExchange {
     private final Random random;
     private static final long NONE = PlaceOrderEncoder.priceNullValue();
 
-    private final long[] clientOrderIds = new long[ACCOUNTS + 1];
+    private final Map<Integer, Long> clientOrderIds = new HashMap<>();
     private long now = 1_000_000;
     private int references = 1;
 
@@ -61,6 +71,13 @@ final class TradedExchange {
         for (int account = 1; account <= ACCOUNTS; account++) {
             send(writer.openAccount(5, account));
             send(writer.changeKyc(6, account, account == ACCOUNTS ? Kyc.PENDING : Kyc.VERIFIED));
+        }
+        for (int firm : new int[] {FIRM, FIRM + 3}) {
+            send(writer.firms().setFirm(5, "firm " + firm, 2));
+            send(writer.firms().openAccount(5, firm, "block", true));
+            send(writer.firms().openAccount(5, firm, "customer", false));
+        }
+        for (int account : TRADERS) {
             for (int asset = 1; asset <= ASSETS; asset++) {
                 send(writer.deposit(7, account, asset, 1_000_000, references++));
             }
@@ -73,8 +90,8 @@ final class TradedExchange {
         }
         for (int i = 0; i < commands; i++) {
             now += random.nextInt(300_000);
-            int account = 1 + random.nextInt(ACCOUNTS);
-            long known = 1 + random.nextLong(clientOrderIds[account] + 1);
+            int account = TRADERS[random.nextInt(TRADERS.length)];
+            long known = 1 + random.nextLong(clientOrderIds.getOrDefault(account, 0L) + 1);
             switch (random.nextInt(24)) {
                 case 0, 1 -> send(writer.cancelNumbered(9, account, known));
                 case 2, 3 -> {
@@ -103,8 +120,20 @@ final class TradedExchange {
                             .changeTransfer(
                                     9, transfer, TransferState.get((short) (1 + random.nextInt(3))), "by chance"));
                 case 9 -> send(writer.transfers().setApprovalLimit(9, 1, random.nextInt(1_000)));
+                case 10 -> allocate();
                 default -> place(account);
             }
+        }
+    }
+
+    private void allocate() {
+        if (random.nextBoolean()) {
+            giveUp = new TransferKey(FIRM + 1, core.outputNumber() + 1, String.valueOf(references++));
+            Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
+            send(writer.firms().allocate(9, FIRM + 1, giveUp.reference(), 7, side, 3, FIRM + 2 + random.nextInt(2)));
+        } else {
+            AllocationState state = AllocationState.get((short) (1 + random.nextInt(2)));
+            send(writer.firms().endGiveUp(9, giveUp, state, FIRM + 4 + random.nextInt(2)));
         }
     }
 
@@ -116,7 +145,7 @@ final class TradedExchange {
         TimeInForce rests = TimeInForce.get((short) random.nextInt(3));
         TimeInForce force = type == OrderType.MARKET || type == OrderType.STOP ? TimeInForce.IOC : rests;
         long quantity = 1L + random.nextInt(30);
-        writer.place(9, account, 7 + random.nextInt(ASSETS - 1), ++clientOrderIds[account])
+        writer.place(9, account, 7 + random.nextInt(ASSETS - 1), clientOrderIds.merge(account, 1L, Long::sum))
                 .side(side)
                 .orderType(type)
                 .timeInForce(force)

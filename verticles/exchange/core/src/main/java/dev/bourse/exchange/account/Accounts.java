@@ -7,6 +7,9 @@ import dev.bourse.exchange.protocol.RejectReason;
  * The accounts, with their verification state, kill switch and number of open orders. Account 0 belongs to the
  * exchange. It receives the fees, can withdraw and never trades. The number of a closed account is not used again.
  *
+ * <p>A <em>firm</em> has a number and a record like an account, but never trades. Its record has the sums of its
+ * accounts, so the same risk rules apply to both.
+ *
  * <p>{@link #find} returns the address of an account in the {@link Ledger}, which the other methods take. Not
  * thread-safe.
  */
@@ -14,15 +17,21 @@ public final class Accounts {
     /** The account of the exchange. */
     public static final int EXCHANGE = 0;
 
+    /** The core assigns numbers from this one on to firms and their accounts. */
+    public static final int FIRST_OF_FIRMS = 2_000_000;
+
     private static final long KYC_MASK = 0xFF;
     private static final long OPEN = 1L << 8;
     private static final long KILLED = 1L << 9;
     private static final long CLOSED = 1L << 10;
+    private static final long IS_FIRM = 1L << 11;
+    private static final long IN_FIRM = 1L << 12;
+    private static final long BLOCK = 1L << 13;
     private static final long STATUS_MASK = 0xFFFF;
     private static final int ASSET_SHIFT = 16;
     private static final long ASSET_MASK = 0xFFFFL << ASSET_SHIFT;
     private static final long LOW = 0xFFFF_FFFFL;
-    /** Status of an account that can trade. */
+    /** Status of an account without a firm that can trade. */
     private static final long MAY_TRADE = OPEN | Kyc.VERIFIED.value();
 
     private final Ledger ledger = new Ledger();
@@ -53,6 +62,11 @@ public final class Accounts {
     }
 
     /** Returns why an account cannot receive money, or {@link RejectReason#NULL_VAL} if it can. */
+    public RejectReason checkDeposit(int account) {
+        return isFirm(account) ? RejectReason.ACCOUNT_IS_FIRM : checkOpen(account);
+    }
+
+    /** Returns why this is no open account or firm, or {@link RejectReason#NULL_VAL} if it is one. */
     public RejectReason checkOpen(int account) {
         long status = status(account);
         if ((status & OPEN) != 0) {
@@ -64,11 +78,17 @@ public final class Accounts {
     /** Returns why an account cannot withdraw, or {@link RejectReason#NULL_VAL} if it can. */
     public RejectReason checkWithdrawal(int account) {
         RejectReason notVerified = checkVerified(account);
-        return notVerified == RejectReason.NULL_VAL && isKilled(account) ? RejectReason.ACCOUNT_KILLED : notVerified;
+        if (notVerified != RejectReason.NULL_VAL) {
+            return notVerified;
+        }
+        if (isKilled(account)) {
+            return RejectReason.ACCOUNT_KILLED;
+        }
+        return isKilled(firm(account)) ? RejectReason.FIRM_KILLED : RejectReason.NULL_VAL;
     }
 
     private RejectReason checkVerified(int account) {
-        RejectReason notOpen = checkOpen(account);
+        RejectReason notOpen = checkDeposit(account);
         if (notOpen != RejectReason.NULL_VAL) {
             return notOpen;
         }
@@ -96,9 +116,58 @@ public final class Accounts {
         setStatus(ledger.addAccount(accountId), OPEN | Kyc.NONE.value());
     }
 
+    /** Creates a firm. */
+    public void openFirm(int firmId) {
+        setStatus(ledger.addAccount(firmId), OPEN | IS_FIRM);
+    }
+
+    /** Adds a new account to a firm, for ever. */
+    public void join(int account, int firm, boolean block) {
+        setStatus(account, status(account) | IN_FIRM | (block ? BLOCK : 0));
+        ledger.set(account + Ledger.FIRM, firm);
+        ledger.set(account + Ledger.NEXT_OF_FIRM, nextOfFirm(firm));
+        ledger.set(firm + Ledger.NEXT_OF_FIRM, account);
+        ledger.add(firm + Ledger.FIRM_ACCOUNTS, 1);
+    }
+
+    /** Returns whether the record is that of a firm. */
+    public boolean isFirm(int account) {
+        return (status(account) & IS_FIRM) != 0;
+    }
+
+    /** Returns whether the account trades for others, and allocates its trades to them. */
+    public boolean isBlock(int account) {
+        return (status(account) & BLOCK) != 0;
+    }
+
+    /** Returns the address of the account's firm, or {@link Ledger#NONE}. */
+    public int firm(int account) {
+        return (int) ledger.get(account + Ledger.FIRM);
+    }
+
+    /** Returns the newest account of a firm, the next older one after an account, and at last {@link Ledger#NONE}. */
+    public int nextOfFirm(int account) {
+        return (int) ledger.get(account + Ledger.NEXT_OF_FIRM);
+    }
+
+    /** Returns whether a firm may open another account. */
+    public boolean hasRoom(int firm) {
+        return ledger.get(firm + Ledger.FIRM_ACCOUNTS) < maxAccounts(firm);
+    }
+
+    /** Returns the maximum number of accounts of a firm, including closed ones. */
+    public int maxAccounts(int firm) {
+        return (int) ledger.get(firm + Ledger.MAX_FIRM_ACCOUNTS);
+    }
+
+    /** Sets the maximum number of accounts of a firm. */
+    public void setMaxAccounts(int firm, int max) {
+        ledger.set(firm + Ledger.MAX_FIRM_ACCOUNTS, max);
+    }
+
     /** Closes an account. */
     public void close(int account) {
-        setStatus(account, CLOSED | (status(account) & KYC_MASK));
+        setStatus(account, CLOSED | (status(account) & (KYC_MASK | BLOCK)));
     }
 
     /** Returns the verification state. */
@@ -151,11 +220,20 @@ public final class Accounts {
     public void addOrder(int account, int order) {
         int at = account + Ledger.ORDERS;
         ledger.set(at, (ledger.get(at) & ~LOW) + (1L << Integer.SIZE) + order + 1);
+        countInFirm(account, 1);
     }
 
     /** Reduces the number of open orders by one. */
     public void removeOrder(int account) {
         ledger.add(account + Ledger.ORDERS, -1L << Integer.SIZE);
+        countInFirm(account, -1);
+    }
+
+    private void countInFirm(int account, long orders) {
+        int firm = firm(account);
+        if (firm != Ledger.NONE) {
+            ledger.add(firm + Ledger.ORDERS, orders << Integer.SIZE);
+        }
     }
 
     /** Sets the newest open order, or -1 for none. */
@@ -166,7 +244,7 @@ public final class Accounts {
 
     /** Returns whether the account ever had a balance. */
     public boolean hadBalance(int account) {
-        return ownAsset(account) != 0;
+        return ownAsset(account) != 0 && !isFirm(account);
     }
 
     /** Returns the asset whose balance is in the account's record, or 0 before the first balance. */
@@ -179,11 +257,7 @@ public final class Accounts {
     }
 
     private RejectReason tradingRejection(int account, int accountId) {
-        if (accountId == EXCHANGE) {
-            return RejectReason.UNKNOWN_ACCOUNT;
-        }
-        RejectReason notVerified = checkVerified(account);
-        return notVerified != RejectReason.NULL_VAL ? notVerified : RejectReason.ACCOUNT_KILLED;
+        return accountId == EXCHANGE ? RejectReason.UNKNOWN_ACCOUNT : checkWithdrawal(account);
     }
 
     private long status(int account) {

@@ -68,7 +68,7 @@ public final class Balances {
         void balance(int accountId, int assetId, long available, long held);
     }
 
-    /** Visits every balance that ever existed. */
+    /** Visits every balance that ever existed, without the sums of firms. */
     public void visit(Visitor visitor) {
         ledger.visit((at, isAccount) -> {
             int assetId = isAccount ? accounts.ownAsset(at) : (int) ledger.get(at);
@@ -76,7 +76,9 @@ public final class Balances {
             if (assetId > 0) {
                 int accountId = isAccount ? accounts.accountId(at) : (int) (ledger.get(at) >>> Integer.SIZE);
                 int balance = at + (isAccount ? Ledger.OWN_BALANCE : Ledger.BALANCE);
-                visitor.balance(accountId, assetId, available(balance), held(balance));
+                if (!accounts.isFirm(accounts.find(accountId))) {
+                    visitor.balance(accountId, assetId, available(balance), held(balance));
+                }
             }
         });
     }
@@ -121,6 +123,14 @@ public final class Balances {
     /** Adds an amount that another balance paid. */
     public void receive(int balance, long amount) {
         ledger.add(balance, amount);
+    }
+
+    /** Adds what an account has gained or lost to the sum of its firm, if it has one. */
+    public void addToFirm(int account, int assetId, long change) {
+        int firm = accounts.firm(account);
+        if (firm != Ledger.NONE) {
+            ledger.add(balance(firm, assetId), change);
+        }
     }
 
     private long key(int account, int assetId) {

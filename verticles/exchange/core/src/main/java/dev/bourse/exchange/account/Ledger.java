@@ -30,6 +30,8 @@ public final class Ledger {
     // Words of an account. The first cache line has everything that a cancellation needs.
     static final int STATUS = 0;
     static final int ORDERS = 1;
+    /** The address of the account's firm, or {@link #NONE}. */
+    public static final int FIRM = 2;
     /** Two words of the risk rules. */
     public static final int RISK = 3;
 
@@ -40,11 +42,13 @@ public final class Ledger {
     static final int TRANSFERS = 11;
     static final int KYC_CHANGE = 12;
 
-    // Words 2 and 13 to 15 are unused.
+    static final int NEXT_OF_FIRM = 13;
+    static final int FIRM_ACCOUNTS = 14;
+    static final int MAX_FIRM_ACCOUNTS = 15;
 
     // Words of a holding. The first one is the key.
     static final int BALANCE = 1;
-    /** Four words of the risk rules. */
+    /** Five words of the risk rules. */
     public static final int EXPOSURE = 3;
 
     /**

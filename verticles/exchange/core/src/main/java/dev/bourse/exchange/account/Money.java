@@ -75,4 +75,23 @@ public final class Money {
         int withFee = FULL_BPS + bps;
         return amount / withFee * FULL_BPS + ((amount % withFee + 1) * FULL_BPS - 1) / withFee;
     }
+
+    /**
+     * Returns {@code amount * part / whole}, rounded down. All are 0 to {@link #MAX}, and the part is at most the
+     * whole.
+     */
+    public static long share(long amount, long part, long whole) {
+        // Long division, because the product can have 124 bits.
+        long remainder = Math.multiplyHigh(amount, part);
+        long low = amount * part;
+        long quotient = 0;
+        for (int bit = Long.SIZE - 1; bit >= 0; bit--) {
+            remainder = (remainder << 1) | ((low >>> bit) & 1);
+            if (remainder >= whole) {
+                remainder -= whole;
+                quotient |= 1L << bit;
+            }
+        }
+        return quotient;
+    }
 }

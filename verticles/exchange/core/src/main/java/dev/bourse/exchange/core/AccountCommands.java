@@ -87,7 +87,10 @@ final class AccountCommands {
                 && OptionalLimits.isValid(command.maxPosition())
                 && OptionalLimits.isValid(command.maxDayVolume());
         int account = accounts.find(accountId);
-        RejectReason reason = valid ? checkCustomer(accountId, account) : RejectReason.INVALID_LIMIT;
+        if (!valid) {
+            return RejectReason.INVALID_LIMIT;
+        }
+        RejectReason reason = accounts.isFirm(account) ? RejectReason.NULL_VAL : checkCustomer(accountId, account);
         if (reason == RejectReason.NULL_VAL) {
             AccountLimits limits = state.accountLimits;
             outputs.limitsBefore(limits, account);
@@ -105,7 +108,7 @@ final class AccountCommands {
     }
 
     private RejectReason checkCustomer(int accountId, int account) {
-        return accountId == Accounts.EXCHANGE ? RejectReason.UNKNOWN_ACCOUNT : accounts.checkOpen(account);
+        return accountId == Accounts.EXCHANGE ? RejectReason.UNKNOWN_ACCOUNT : accounts.checkDeposit(account);
     }
 
     private boolean hasBalance(int account) {

@@ -52,8 +52,11 @@ final class CancelTimers {
         return queue.firstKey();
     }
 
+    /** Returns whether the account or its firm has a timer for the connection. */
     boolean isRunning(int accountId, long connectionId) {
-        return find(accountId, connectionId) != null;
+        int firm = state.accounts.firm(state.accounts.find(accountId));
+        return find(accountId, connectionId) != null
+                || (firm != Ledger.NONE && find(state.accounts.accountId(firm), connectionId) != null);
     }
 
     RejectReason set(SetCancelTimerDecoder command, CommandSubject subject) {

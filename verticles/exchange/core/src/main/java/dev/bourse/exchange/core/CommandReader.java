@@ -53,6 +53,7 @@ final class CommandReader {
     private final OrderCommands orders;
     private final MassCancels massCancels;
     private final Markets markets;
+    private final FirmCommandReader firms;
     private final CancelTimers cancelTimers;
     private final CommandOutputs outputs;
     private final CommandOutputs.StateHashing hashing;
@@ -99,6 +100,7 @@ final class CommandReader {
         orders = new OrderCommands(state);
         massCancels = new MassCancels(state);
         markets = state.markets;
+        firms = new FirmCommandReader(state);
         cancelTimers = state.cancelTimers;
         this.outputs = outputs;
         this.hashing = hashing;
@@ -234,7 +236,7 @@ final class CommandReader {
                 markets.schedule(scheduleTransition.wrap(buffer, at, blockLength, version), subject);
             case OverrideDayDecoder.TEMPLATE_ID ->
                 markets.override(overrideDay.wrap(buffer, at, blockLength, version), subject);
-            default -> RejectReason.UNKNOWN_TEMPLATE;
+            default -> firms.read(buffer, at, templateId, blockLength, version, subject);
         };
     }
 
@@ -278,7 +280,7 @@ final class CommandReader {
             case SetCalendarDecoder.TEMPLATE_ID -> SetCalendarDecoder.BLOCK_LENGTH;
             case ScheduleTransitionDecoder.TEMPLATE_ID -> ScheduleTransitionDecoder.BLOCK_LENGTH;
             case OverrideDayDecoder.TEMPLATE_ID -> OverrideDayDecoder.BLOCK_LENGTH;
-            default -> -1;
+            default -> FirmCommandReader.minBlockLength(templateId);
         };
     }
 }

@@ -61,6 +61,9 @@ final class CoreExchangeState implements ExchangeState {
                 visitor.limits(limits(id, account));
             }
         }
+        state.firms.visit(visitor);
+        visitor.unallocated(state.blockTrades);
+        state.allocations.list().forEach(visitor::allocation);
         state.balances.visit((account, asset, available, held) -> {
             if (available != 0 || held != 0) {
                 visitor.balance(account, asset, available, held);

@@ -18,7 +18,7 @@ import dev.bourse.exchange.snapshot.StateWriter;
  */
 final class CoreImage {
     /** Version of the format. Increase it with every change of the format, or of the hash of the same state. */
-    static final int VERSION = 8;
+    static final int VERSION = 9;
 
     private static final int NO_PHASE = Phase.values().length;
 
@@ -39,6 +39,9 @@ final class CoreImage {
         state.accounts.ledger().save(out);
         state.clientOrderIds.save(out);
         state.transfers.save(out);
+        state.firms.save(out);
+        state.blockTrades.save(out);
+        state.allocations.save(out);
         state.orders.save(out);
         state.expiries.save(out);
         state.markets.save(out);
@@ -62,6 +65,9 @@ final class CoreImage {
         state.accounts.ledger().load(in);
         state.clientOrderIds.load(in);
         state.transfers.load(in);
+        state.firms.load(in);
+        state.blockTrades.load(in);
+        state.allocations.load(in);
         state.orders.load(in);
         state.expiries.load(in);
         state.markets.load(in);

@@ -3,6 +3,8 @@ package dev.bourse.exchange.core;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.Assets;
 import dev.bourse.exchange.account.Balances;
+import dev.bourse.exchange.account.BlockTrades;
+import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.matching.OrderStore;
 import dev.bourse.exchange.risk.AccountLimits;
 import dev.bourse.exchange.risk.Capacities;
@@ -22,6 +24,10 @@ final class CoreState {
     final Instruments instruments = new Instruments();
     final ClientIds clientOrderIds;
     final Transfers transfers;
+    final Firms firms = new Firms(this);
+    final FirmRisk firmRisk = new FirmRisk(this);
+    final BlockTrades blockTrades = new BlockTrades();
+    final AllocationRecords allocations;
     final OrderRecords orders;
     final Expiries expiries;
     final ContingentOrders contingent;
@@ -37,6 +43,7 @@ final class CoreState {
     CoreState(int expectedOrders, int keptIds) {
         clientOrderIds = new ClientIds(numbering, 0, keptIds);
         transfers = new Transfers(numbering, keptIds);
+        allocations = new AllocationRecords(numbering, keptIds);
         store = OrderStore.numbered(expectedOrders, OrderRecords.NUMBER_BITS);
         orders = new OrderRecords(accounts, clientOrderIds, store, expectedOrders);
         expiries = new Expiries(orders);
@@ -69,7 +76,18 @@ final class CoreState {
     boolean hasRoomForHoldings() {
         // The first order of an account in an instrument may create three holdings: one for each asset and one for the
         // instrument.
-        return accounts.ledger().holdings() + 3 <= capacities.holdings();
+        return accounts.ledger().holdings() + blockTrades.count() + 3 <= capacities.holdings();
+    }
+
+    /** Returns the exposure of an account or a firm in an instrument, and creates it if it is new. */
+    int exposure(int account, Instrument instrument) {
+        int firm = accounts.firm(account);
+        return exposures.add(
+                accounts.accountId(account),
+                instrument.holding,
+                balances.balance(account, instrument.baseAssetId),
+                balances.balance(account, instrument.quoteAssetId),
+                firm == Ledger.NONE ? Exposures.NONE : exposure(firm, instrument));
     }
 
     void clearBooks() {

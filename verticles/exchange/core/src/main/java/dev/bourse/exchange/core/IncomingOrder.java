@@ -97,11 +97,7 @@ final class IncomingOrder {
         OrderIntent order = intent;
         int known = exposure;
         if (known == Exposures.NONE) {
-            known = state.exposures.add(
-                    order.accountId,
-                    instrument.holding,
-                    state.balances.balance(account, instrument.baseAssetId),
-                    state.balances.balance(account, instrument.quoteAssetId));
+            known = state.exposure(account, instrument);
         }
         if (!order.isExit()) {
             state.accountLimits.countOrder(account, state.numbering.timestamp);

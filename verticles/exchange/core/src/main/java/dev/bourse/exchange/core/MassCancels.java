@@ -1,6 +1,7 @@
 package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.protocol.CancelAllOfAccountDecoder;
 import dev.bourse.exchange.protocol.CancelAllOfInstrumentDecoder;
 import dev.bourse.exchange.protocol.CancelReason;
@@ -9,8 +10,8 @@ import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.SetKillSwitchDecoder;
 
 /**
- * Cancels many orders at once: those of an account or an instrument, expired orders, and DAY orders at the end of the
- * day. Not thread-safe.
+ * Cancels many orders at once: those of an account, a firm or an instrument, expired orders, and DAY orders at the end
+ * of the day. Not thread-safe.
  */
 final class MassCancels {
     private static final int ANY_INSTRUMENT = CancelAllOfAccountDecoder.instrumentIdNullValue();
@@ -120,6 +121,14 @@ final class MassCancels {
 
     private long cancel(int account, int instrumentId, long connectionId, CancelReason reason) {
         long cancelled = 0;
+        if (state.accounts.isFirm(account)) {
+            for (int next = state.accounts.nextOfFirm(account);
+                    next != Ledger.NONE && state.accounts.openOrders(account) > 0;
+                    next = state.accounts.nextOfFirm(next)) {
+                cancelled += cancel(next, instrumentId, connectionId, reason);
+            }
+            return cancelled;
+        }
         int order = state.accounts.newestOrder(account);
         while (order >= 0) {
             int older = orders.older(order);

@@ -1,5 +1,6 @@
 package dev.bourse.exchange.core;
 
+import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.Phase;
@@ -55,7 +56,7 @@ final class OrderAdmission {
     long allowed(RejectReason reason, OrderIntent order, Instrument instrument) {
         return reason == RejectReason.PRICE_COLLAR
                 ? PriceChecks.worst(instrument.book, order.buy, order.stopPrice)
-                : state.rules.limit(reason, account, instrument.limits);
+                : state.firmRisk.limit(reason, account, instrument);
     }
 
     /** Returns the reason for a rejection, or NULL_VAL. */
@@ -155,6 +156,10 @@ final class OrderAdmission {
         }
         if (reason == RejectReason.NULL_VAL) {
             reason = checkFunds(order, instrument, value);
+        }
+        int firm = state.accounts.firm(account);
+        if (firm != Ledger.NONE && reason == RejectReason.NULL_VAL) {
+            reason = state.firmRisk.checkNew(firm, instrument, order.buy, order.quantity, value);
         }
         return reason == RejectReason.NULL_VAL && order.hasOptions
                 ? OptionAdmission.checkExit(order, instrument)

@@ -1,5 +1,6 @@
 package dev.bourse.exchange.core;
 
+import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.OrderTerms;
 import dev.bourse.exchange.matching.OrderType;
@@ -47,7 +48,7 @@ final class ReplaceAdmission {
     long allowed(RejectReason reason, Instrument instrument, int order) {
         return reason == RejectReason.PRICE_COLLAR
                 ? PriceChecks.worst(instrument.book, state.orders.isBuy(order), collarStop)
-                : state.rules.limit(reason, state.orders.account(order), instrument.limits);
+                : state.firmRisk.limit(reason, state.orders.account(order), instrument);
     }
 
     /** Returns the reason for a rejection, or NULL_VAL. */
@@ -127,6 +128,10 @@ final class ReplaceAdmission {
         if (reason == RejectReason.NULL_VAL && moreLots > 0) {
             long ownLots = instrument.lots(state.balances.total(state.exposures.baseBalance(exposure)));
             reason = state.rules.checkExposure(account, instrument.limits, exposure, buy, moreLots, ownLots);
+        }
+        int firm = state.accounts.firm(account);
+        if (firm != Ledger.NONE && reason == RejectReason.NULL_VAL) {
+            reason = state.firmRisk.checkChange(firm, instrument, buy, quantity, value, moreLots);
         }
         if (reason != RejectReason.NULL_VAL) {
             return reason;

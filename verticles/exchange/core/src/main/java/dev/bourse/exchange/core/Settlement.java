@@ -10,6 +10,7 @@ import dev.bourse.exchange.matching.RejectReason;
 import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.exchange.protocol.Liquidity;
+import dev.bourse.exchange.risk.Exposures;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -186,6 +187,9 @@ final class Settlement implements MatchListener {
             money.sell(order, lots, baseUnits, value - fee);
         }
         state.balances.receive(instrument.feeBalance, fee);
+        if (state.exposures.ofFirm(orders.exposure(order)) != Exposures.NONE) {
+            state.firmRisk.traded(instrument, order, lots, value, fee);
+        }
         outputs.executed(matches, order, price, lots, remaining, value, fee, buy, liquidity);
         if (instrument.hasTriggers()) {
             instrument.triggers().traded(price);

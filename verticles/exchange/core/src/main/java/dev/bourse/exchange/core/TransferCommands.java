@@ -110,7 +110,7 @@ final class TransferCommands {
             int balance = balances.find(account, transfer.assetId);
             if (!transfer.isOpen()) {
                 accounts.addOpenTransfers(account, -1);
-                settle(balance);
+                settle(account, balance);
             }
             outputs.changed(subject.clientId, transfer, balance, text);
         }
@@ -165,7 +165,7 @@ final class TransferCommands {
     private RejectReason checkDeposit(CommandSubject subject, int account) {
         RejectReason reason = transfers.checkNew(subject.clientId, transfer);
         if (reason == RejectReason.NULL_VAL) {
-            reason = accounts.checkOpen(account);
+            reason = accounts.checkDeposit(account);
         }
         if (reason == RejectReason.NULL_VAL) {
             reason = checkTerms();
@@ -250,7 +250,7 @@ final class TransferCommands {
         int balance = balances.balance(account, transfer.assetId);
         begin(TransferState.PAID);
         transfers.add(subject.clientId, transfer);
-        settle(balance);
+        settle(account, balance);
         outputs.changed(subject.clientId, transfer, balance, NO_REASON);
     }
 
@@ -262,19 +262,21 @@ final class TransferCommands {
     }
 
     /** Moves the money of a transfer that was paid or refused. */
-    private void settle(int balance) {
+    private void settle(int account, int balance) {
         long amount = transfer.amount;
         boolean paid = transfer.state == TransferState.PAID;
         if (transfer.type == TransferType.WITHDRAWAL) {
             if (paid) {
                 balances.payHeld(balance, amount);
                 state.assets.addToTotal(transfer.assetId, -amount);
+                balances.addToFirm(account, transfer.assetId, -amount);
             } else {
                 balances.release(balance, amount);
             }
         } else if (paid) {
             balances.deposit(balance, amount);
             state.assets.addToTotal(transfer.assetId, amount);
+            balances.addToFirm(account, transfer.assetId, amount);
         }
     }
 }

@@ -54,12 +54,14 @@ public final class CommandWriter {
     private final MutableDirectBuffer buffer;
     private final MarketCommandWriter market;
     private final TransferCommandWriter transfers;
+    private final FirmCommandWriter firms;
 
     /** Creates a writer to the start of a buffer. */
     public CommandWriter(MutableDirectBuffer buffer) {
         this.buffer = buffer;
         market = new MarketCommandWriter(buffer);
         transfers = new TransferCommandWriter(buffer);
+        firms = new FirmCommandWriter(buffer);
     }
 
     /** Returns the writer of commands for assets, instruments, markets and time. It uses the same buffer. */
@@ -70,6 +72,11 @@ public final class CommandWriter {
     /** Returns the writer of commands for the states of transfers. It uses the same buffer. */
     public TransferCommandWriter transfers() {
         return transfers;
+    }
+
+    /** Returns the writer of commands for firms and allocations. It uses the same buffer. */
+    public FirmCommandWriter firms() {
+        return firms;
     }
 
     /** Opens an account with KYC state NONE. */

@@ -6,6 +6,9 @@ import dev.bourse.exchange.protocol.AccountOpenedDecoder;
 import dev.bourse.exchange.protocol.AddAssetDecoder;
 import dev.bourse.exchange.protocol.AddInstrumentDecoder;
 import dev.bourse.exchange.protocol.AllCancelledDecoder;
+import dev.bourse.exchange.protocol.AllocateDecoder;
+import dev.bourse.exchange.protocol.AllocatedDecoder;
+import dev.bourse.exchange.protocol.AllocationChangedDecoder;
 import dev.bourse.exchange.protocol.AnnounceDepositDecoder;
 import dev.bourse.exchange.protocol.ApprovalLimitSetDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
@@ -27,9 +30,12 @@ import dev.bourse.exchange.protocol.DayOverriddenDecoder;
 import dev.bourse.exchange.protocol.DelistInstrumentDecoder;
 import dev.bourse.exchange.protocol.DepositDecoder;
 import dev.bourse.exchange.protocol.EndDayDecoder;
+import dev.bourse.exchange.protocol.EndGiveUpDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.FeesSetDecoder;
 import dev.bourse.exchange.protocol.FillPreviewedDecoder;
+import dev.bourse.exchange.protocol.FirmJoinedDecoder;
+import dev.bourse.exchange.protocol.FirmSetDecoder;
 import dev.bourse.exchange.protocol.HashBookDecoder;
 import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
 import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
@@ -42,6 +48,7 @@ import dev.bourse.exchange.protocol.MarketTransitionDecoder;
 import dev.bourse.exchange.protocol.MatchingPolicySetDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OpenAccountDecoder;
+import dev.bourse.exchange.protocol.OpenFirmAccountDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
 import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
@@ -63,6 +70,7 @@ import dev.bourse.exchange.protocol.SetCalendarDecoder;
 import dev.bourse.exchange.protocol.SetCancelTimerDecoder;
 import dev.bourse.exchange.protocol.SetCapacitiesDecoder;
 import dev.bourse.exchange.protocol.SetFeesDecoder;
+import dev.bourse.exchange.protocol.SetFirmDecoder;
 import dev.bourse.exchange.protocol.SetInstrumentLimitsDecoder;
 import dev.bourse.exchange.protocol.SetKillSwitchDecoder;
 import dev.bourse.exchange.protocol.SetMarketHaltDecoder;
@@ -122,6 +130,14 @@ public final class MessageText {
             message(AccountOpenedDecoder.TEMPLATE_ID, new AccountOpenedDecoder()::wrapAndApplyHeader),
             message(KycChangedDecoder.TEMPLATE_ID, new KycChangedDecoder()::wrapAndApplyHeader),
             message(AccountClosedDecoder.TEMPLATE_ID, new AccountClosedDecoder()::wrapAndApplyHeader),
+            message(SetFirmDecoder.TEMPLATE_ID, new SetFirmDecoder()::wrapAndApplyHeader),
+            message(OpenFirmAccountDecoder.TEMPLATE_ID, new OpenFirmAccountDecoder()::wrapAndApplyHeader),
+            message(AllocateDecoder.TEMPLATE_ID, new AllocateDecoder()::wrapAndApplyHeader),
+            message(EndGiveUpDecoder.TEMPLATE_ID, new EndGiveUpDecoder()::wrapAndApplyHeader),
+            message(FirmSetDecoder.TEMPLATE_ID, new FirmSetDecoder()::wrapAndApplyHeader),
+            message(FirmJoinedDecoder.TEMPLATE_ID, new FirmJoinedDecoder()::wrapAndApplyHeader),
+            message(AllocationChangedDecoder.TEMPLATE_ID, new AllocationChangedDecoder()::wrapAndApplyHeader),
+            message(AllocatedDecoder.TEMPLATE_ID, new AllocatedDecoder()::wrapAndApplyHeader),
             message(TransferChangedDecoder.TEMPLATE_ID, new TransferChangedDecoder()::wrapAndApplyHeader),
             message(AssetAddedDecoder.TEMPLATE_ID, new AssetAddedDecoder()::wrapAndApplyHeader),
             message(InstrumentAddedDecoder.TEMPLATE_ID, new InstrumentAddedDecoder()::wrapAndApplyHeader),

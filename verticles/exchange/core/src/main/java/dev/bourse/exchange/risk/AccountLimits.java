@@ -86,8 +86,16 @@ public final class AccountLimits {
         return (rate >>> Integer.SIZE) == second(timestampMicros) && (int) rate >= max;
     }
 
-    /** Counts an accepted order. Only counts orders of accounts with a limit. */
+    /** Counts an accepted order for an account and for its firm, each only if it has a limit. */
     public void countOrder(int account, long timestampMicros) {
+        count(account, timestampMicros);
+        int firm = (int) ledger.get(account + Ledger.FIRM);
+        if (firm != Ledger.NONE) {
+            count(firm, timestampMicros);
+        }
+    }
+
+    private void count(int account, long timestampMicros) {
         if (maxOrdersPerSecond(account) <= 0) {
             return;
         }

@@ -18,10 +18,10 @@ public final class Capacities {
 
     // Memory of each item in the worst case, including its share of partly filled tables. FullExchangeTest verifies it.
     private static final long ORDER_BYTES = 700;
-    private static final long ACCOUNT_BYTES = 280;
+    private static final long ACCOUNT_BYTES = 400;
     private static final long HOLDING_BYTES = 150;
     /** Memory that a node needs in addition to its tables. */
-    private static final long NODE_BYTES = 96L << 20;
+    private static final long NODE_BYTES = 128L << 20;
 
     private int orders = 250_000;
     private int ordersPerSide = 125_000;

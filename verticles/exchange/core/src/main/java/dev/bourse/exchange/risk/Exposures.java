@@ -19,6 +19,7 @@ public final class Exposures {
     private static final int OPEN_SELL = Ledger.EXPOSURE + 1;
     private static final int TRADED = Ledger.EXPOSURE + 2;
     private static final int BALANCES = Ledger.EXPOSURE + 3;
+    private static final int OF_FIRM = Ledger.EXPOSURE + 4;
 
     private final Ledger ledger;
 
@@ -37,11 +38,20 @@ public final class Exposures {
         return ledger.get(exposure + BALANCES) == 0 ? NONE : exposure;
     }
 
-    /** Creates the exposure of an account in an instrument, with the addresses of its balances. */
-    public int add(int accountId, int holding, int baseBalance, int quoteBalance) {
+    /**
+     * Creates the exposure of an account in an instrument, with the addresses of its balances and of its firm's
+     * exposure.
+     */
+    public int add(int accountId, int holding, int baseBalance, int quoteBalance, int ofFirm) {
         int exposure = ledger.findOrAddHolding(key(accountId, holding));
         ledger.set(exposure + BALANCES, ((long) baseBalance << Integer.SIZE) | quoteBalance);
+        ledger.set(exposure + OF_FIRM, ofFirm);
         return exposure;
+    }
+
+    /** Returns the sum of the exposures of the account's firm, or {@link #NONE} if it has no firm. */
+    public int ofFirm(int exposure) {
+        return (int) ledger.get(exposure + OF_FIRM);
     }
 
     /** Returns the address of the account's balance in the base asset. */
@@ -79,14 +89,23 @@ public final class Exposures {
         return ledger.get(exposure + TRADED);
     }
 
-    /** Adds lots of open orders, or removes them if the number is negative. */
+    /** Adds lots of open orders for an account and its firm, or removes them if the number is negative. */
     public void addOpen(int exposure, boolean buy, long lots) {
         ledger.add(exposure + (buy ? OPEN_BUY : OPEN_SELL), lots);
+        int sum = ofFirm(exposure);
+        if (sum != NONE) {
+            ledger.add(sum + (buy ? OPEN_BUY : OPEN_SELL), lots);
+        }
     }
 
     /** Moves lots from open to traded. */
     public void trade(int exposure, boolean buy, long lots) {
         ledger.add(exposure + (buy ? OPEN_BUY : OPEN_SELL), -lots);
+        ledger.add(exposure + TRADED, lots);
+    }
+
+    /** Adds lots that another account has traded. */
+    public void addTraded(int exposure, long lots) {
         ledger.add(exposure + TRADED, lots);
     }
 

@@ -45,7 +45,10 @@ public final class RiskRules {
 
     private int maxOpenOrders(int account) {
         int own = accountLimits.maxOpenOrders(account);
-        return own == 0 ? capacities.ordersPerAccount() : own;
+        if (own != 0) {
+            return own;
+        }
+        return accounts.isFirm(account) ? Integer.MAX_VALUE : capacities.ordersPerAccount();
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.bourse.exchange.state;
 
+import dev.bourse.exchange.account.BlockTrades;
+
 /** Receives the state of the exchange item by item. */
 public interface ExchangeStateVisitor {
     /** Receives whether an operator has halted the whole market. */
@@ -23,11 +25,23 @@ public interface ExchangeStateVisitor {
     /** Receives the rules of the previous instrument. */
     default void rules(InstrumentRules rules) {}
 
-    /** Receives an account, sorted by number. Account 0 belongs to the exchange. */
+    /** Receives an account or the record of a firm, sorted by number. Account 0 belongs to the exchange. */
     default void account(ExchangeAccount account) {}
 
     /** Receives the limits of the previous account. */
     default void limits(AccountRiskLimits limits) {}
+
+    /** Receives a firm, before the calls of {@link #firmAccount} for it. */
+    default void firm(int id, String name, int maxAccounts) {}
+
+    /** Receives the firm of an account, sorted by account. */
+    default void firmAccount(int account, int firm, String name, boolean block) {}
+
+    /** Receives the unallocated trades of all block accounts, which must not be changed. */
+    default void unallocated(BlockTrades trades) {}
+
+    /** Receives an allocation, sorted by id. These are all pending allocations and the latest others. */
+    default void allocation(Allocation allocation) {}
 
     /** Receives a balance in smallest units, if it is not zero. */
     default void balance(int account, int asset, long available, long held) {}

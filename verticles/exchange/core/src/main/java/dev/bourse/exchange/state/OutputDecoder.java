@@ -4,6 +4,8 @@ import dev.bourse.exchange.protocol.AccountClosedDecoder;
 import dev.bourse.exchange.protocol.AccountLimitsSetDecoder;
 import dev.bourse.exchange.protocol.AccountOpenedDecoder;
 import dev.bourse.exchange.protocol.AllCancelledDecoder;
+import dev.bourse.exchange.protocol.AllocatedDecoder;
+import dev.bourse.exchange.protocol.AllocationChangedDecoder;
 import dev.bourse.exchange.protocol.ApprovalLimitSetDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.AuctionUncrossedDecoder;
@@ -16,6 +18,8 @@ import dev.bourse.exchange.protocol.DayOverriddenDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.FeesSetDecoder;
 import dev.bourse.exchange.protocol.FillPreviewedDecoder;
+import dev.bourse.exchange.protocol.FirmJoinedDecoder;
+import dev.bourse.exchange.protocol.FirmSetDecoder;
 import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
 import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
 import dev.bourse.exchange.protocol.InstrumentLimitsSetDecoder;
@@ -86,6 +90,10 @@ public final class OutputDecoder {
     private final BookHashedDecoder bookHashed = new BookHashedDecoder();
     private final SnapshotMarkedDecoder snapshotMarked = new SnapshotMarkedDecoder();
     private final CapacitiesSetDecoder capacitiesSet = new CapacitiesSetDecoder();
+    private final FirmSetDecoder firmSet = new FirmSetDecoder();
+    private final FirmJoinedDecoder firmJoined = new FirmJoinedDecoder();
+    private final AllocationChangedDecoder allocationChanged = new AllocationChangedDecoder();
+    private final AllocatedDecoder allocated = new AllocatedDecoder();
 
     /** Creates a decoder for this listener. */
     public OutputDecoder(OutputListener listener) {
@@ -206,6 +214,19 @@ public final class OutputDecoder {
                 listener.onSnapshotMarked(snapshotMarked.wrapAndApplyHeader(buffer, offset, header));
             case CapacitiesSetDecoder.TEMPLATE_ID ->
                 listener.onCapacitiesSet(capacitiesSet.wrapAndApplyHeader(buffer, offset, header));
+            default -> decodeFirm(buffer, offset);
+        }
+    }
+
+    private void decodeFirm(DirectBuffer buffer, int offset) {
+        switch (header.templateId()) {
+            case FirmSetDecoder.TEMPLATE_ID -> listener.onFirmSet(firmSet.wrapAndApplyHeader(buffer, offset, header));
+            case FirmJoinedDecoder.TEMPLATE_ID ->
+                listener.onFirmJoined(firmJoined.wrapAndApplyHeader(buffer, offset, header));
+            case AllocationChangedDecoder.TEMPLATE_ID ->
+                listener.onAllocationChanged(allocationChanged.wrapAndApplyHeader(buffer, offset, header));
+            case AllocatedDecoder.TEMPLATE_ID ->
+                listener.onAllocated(allocated.wrapAndApplyHeader(buffer, offset, header));
             default -> {
                 // Ignore outputs that only a newer core knows.
             }

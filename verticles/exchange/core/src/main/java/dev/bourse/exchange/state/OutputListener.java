@@ -4,6 +4,8 @@ import dev.bourse.exchange.protocol.AccountClosedDecoder;
 import dev.bourse.exchange.protocol.AccountLimitsSetDecoder;
 import dev.bourse.exchange.protocol.AccountOpenedDecoder;
 import dev.bourse.exchange.protocol.AllCancelledDecoder;
+import dev.bourse.exchange.protocol.AllocatedDecoder;
+import dev.bourse.exchange.protocol.AllocationChangedDecoder;
 import dev.bourse.exchange.protocol.ApprovalLimitSetDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.AuctionUncrossedDecoder;
@@ -16,6 +18,8 @@ import dev.bourse.exchange.protocol.DayOverriddenDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.FeesSetDecoder;
 import dev.bourse.exchange.protocol.FillPreviewedDecoder;
+import dev.bourse.exchange.protocol.FirmJoinedDecoder;
+import dev.bourse.exchange.protocol.FirmSetDecoder;
 import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
 import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
 import dev.bourse.exchange.protocol.InstrumentLimitsSetDecoder;
@@ -178,4 +182,16 @@ public interface OutputListener {
 
     /** The capacities of the exchange were set. The event has all of them. */
     default void onCapacitiesSet(CapacitiesSetDecoder event) {}
+
+    /** A firm was created or changed. */
+    default void onFirmSet(FirmSetDecoder event) {}
+
+    /** The account that was just opened belongs to a firm. */
+    default void onFirmJoined(FirmJoinedDecoder event) {}
+
+    /** An allocation began or ended. While it is pending, the block account holds what it has to deliver. */
+    default void onAllocationChanged(AllocationChangedDecoder event) {}
+
+    /** One side of a booked allocation, first that of the block account. It changes balances like a trade. */
+    default void onAllocated(AllocatedDecoder event) {}
 }

@@ -1,0 +1,232 @@
+package dev.bourse.exchange.core;
+
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.account.Balances;
+import dev.bourse.exchange.account.BlockTrades;
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.protocol.AllocateDecoder;
+import dev.bourse.exchange.protocol.AllocationState;
+import dev.bourse.exchange.protocol.EndGiveUpDecoder;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.risk.Exposures;
+
+/**
+ * Passes the trades of block accounts on, with their share of the value and of the fees. The last lots take the rest,
+ * so no unit is lost. Each method returns the reason for a rejection, or NULL_VAL. Not thread-safe.
+ *
+ * <p>An allocation within a firm is booked at once. A <em>give-up</em> goes to another firm and is pending until that
+ * firm answers. In the meantime, the block account holds what it has to deliver.
+ */
+final class AllocationCommands {
+    private final CoreState state;
+    private final Accounts accounts;
+    private final Balances balances;
+    private final BlockTrades trades;
+    private final FirmOutputs outputs;
+    private final AllocationRecord allocation = new AllocationRecord();
+
+    AllocationCommands(CoreState state) {
+        this.state = state;
+        accounts = state.accounts;
+        balances = state.balances;
+        trades = state.blockTrades;
+        outputs = new FirmOutputs(state.numbering);
+    }
+
+    RejectReason allocate(AllocateDecoder command, CommandSubject subject) {
+        subject.set(command.accountId(), command.instrumentId(), 0);
+        subject.clientId.read(command.buffer(), command.offset() + AllocateDecoder.referenceEncodingOffset());
+        RejectReason reason = checkNew(command, subject.clientId);
+        if (reason == RejectReason.NULL_VAL) {
+            reason = price(command, subject);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            reason = checkAvailable(block(), allocation.buy);
+        }
+        int receiver = accounts.find(command.receiverId());
+        boolean givesUp = accounts.isFirm(receiver);
+        if (reason == RejectReason.NULL_VAL) {
+            reason = givesUp ? checkGiveUp(receiver) : checkReceiver(receiver, accounts.firm(block()), subject);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            begin(subject.clientId);
+            if (!givesUp) {
+                end(subject.clientId, AllocationState.BOOKED);
+            }
+        }
+        return reason;
+    }
+
+    RejectReason endGiveUp(EndGiveUpDecoder command, CommandSubject subject) {
+        subject.set(command.accountId(), 0, 0);
+        subject.clientId.read(command.buffer(), command.offset() + EndGiveUpDecoder.referenceEncodingOffset());
+        if (command.stateRaw() > AllocationState.CANCELLED.value() || command.state() == AllocationState.PENDING) {
+            return RejectReason.MALFORMED;
+        }
+        if (!state.allocations.find(subject.clientId, allocation) || allocation.id != command.allocationId()) {
+            return RejectReason.UNKNOWN_ALLOCATION;
+        }
+        boolean books = command.state() == AllocationState.BOOKED;
+        if (allocation.state != AllocationState.PENDING) {
+            boolean same =
+                    allocation.state == command.state() && (!books || allocation.receiverId == command.receiverId());
+            return same ? RejectReason.ALLOCATION_REPEATED : RejectReason.ALLOCATION_ENDED;
+        }
+        RejectReason reason = books ? accounts.checkTrading(block(), allocation.accountId) : RejectReason.NULL_VAL;
+        if (books && reason == RejectReason.NULL_VAL) {
+            allocation.receiverId = command.receiverId();
+            reason =
+                    checkReceiver(accounts.find(allocation.receiverId), accounts.find(allocation.addresseeId), subject);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            end(subject.clientId, command.state());
+        }
+        return reason;
+    }
+
+    private RejectReason checkNew(AllocateDecoder command, ClientId reference) {
+        if (command.sideRaw() > Side.SELL.value()) {
+            return RejectReason.MALFORMED;
+        }
+        if (!reference.isText()) {
+            return RejectReason.INVALID_REFERENCE;
+        }
+        if (state.allocations.find(reference, allocation)) {
+            boolean same = allocation.addresseeId == command.receiverId()
+                    && allocation.instrumentId == command.instrumentId()
+                    && allocation.buy == (command.side() == Side.BUY)
+                    && allocation.lots == command.quantity();
+            return same ? RejectReason.ALLOCATION_REPEATED : RejectReason.DUPLICATE_REFERENCE;
+        }
+        Instrument instrument = state.instruments.find(command.instrumentId());
+        if (instrument == null) {
+            return RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        if (command.quantity() < 1 || instrument.baseUnits(command.quantity()) == Money.OVERFLOW) {
+            return RejectReason.INVALID_QUANTITY;
+        }
+        return accounts.checkTrading(accounts.find(command.accountId()), command.accountId());
+    }
+
+    /** Sets the terms of a new allocation. */
+    private RejectReason price(AllocateDecoder command, CommandSubject subject) {
+        allocation.accountId = command.accountId();
+        allocation.addresseeId = command.receiverId();
+        allocation.receiverId = command.receiverId();
+        allocation.instrumentId = command.instrumentId();
+        allocation.buy = command.side() == Side.BUY;
+        allocation.lots = command.quantity();
+        long key = allocation.tradesOf(allocation.accountId);
+        long unallocated = trades.lots(key);
+        if (allocation.lots > unallocated) {
+            subject.allowed = unallocated;
+            return RejectReason.EXCEEDS_UNALLOCATED;
+        }
+        allocation.value = Money.share(trades.value(key), allocation.lots, unallocated);
+        allocation.fee = Money.share(trades.fee(key), allocation.lots, unallocated);
+        return RejectReason.NULL_VAL;
+    }
+
+    private RejectReason checkGiveUp(int firm) {
+        if (firm == accounts.firm(block())) {
+            return RejectReason.INVALID_RECEIVER;
+        }
+        if (accounts.openTransfers(block()) >= TransferCommands.MAX_OPEN_TRANSFERS) {
+            return RejectReason.MAX_OPEN_TRANSFERS;
+        }
+        return state.allocations.hasRoom() ? RejectReason.NULL_VAL : RejectReason.CAPACITY;
+    }
+
+    /** The limits of the receiver apply as if it traded. So do those of its firm, unless the firm made the trades. */
+    private RejectReason checkReceiver(int receiver, int firm, CommandSubject subject) {
+        if (accounts.firm(receiver) != firm || receiver == block()) {
+            return RejectReason.INVALID_RECEIVER;
+        }
+        if (!state.hasRoomForHoldings()
+                && state.exposures.find(allocation.receiverId, instrument().holding) == Exposures.NONE) {
+            return RejectReason.CAPACITY;
+        }
+        RejectReason reason = accounts.checkTrading(receiver, allocation.receiverId);
+        if (reason == RejectReason.NULL_VAL) {
+            reason = state.firmRisk.checkExposure(receiver, instrument(), allocation.buy, allocation.lots);
+        }
+        if (reason == RejectReason.NULL_VAL && firm != accounts.firm(block())) {
+            reason = state.firmRisk.checkExposure(firm, instrument(), allocation.buy, allocation.lots);
+        }
+        subject.allowed = state.firmRisk.limit(reason, receiver, instrument());
+        return reason == RejectReason.NULL_VAL ? checkAvailable(receiver, !allocation.buy) : reason;
+    }
+
+    private RejectReason checkAvailable(int account, boolean shares) {
+        if (balances.available(balances.find(account, asset(shares))) >= amount(shares)) {
+            return RejectReason.NULL_VAL;
+        }
+        return shares ? RejectReason.INSUFFICIENT_SHARES : RejectReason.INSUFFICIENT_FUNDS;
+    }
+
+    private void begin(ClientId reference) {
+        allocation.id = state.numbering.outputNumber + 1;
+        trades.add(allocation.tradesOf(allocation.accountId), -allocation.lots, -allocation.value, -allocation.fee);
+        balances.hold(balances.find(block(), asset(allocation.buy)), amount(allocation.buy));
+        accounts.addOpenTransfers(block(), 1);
+        change(reference, AllocationState.PENDING);
+    }
+
+    private void end(ClientId reference, AllocationState result) {
+        balances.release(balances.find(block(), asset(allocation.buy)), amount(allocation.buy));
+        accounts.addOpenTransfers(block(), -1);
+        change(reference, result);
+        int ownerId = result == AllocationState.BOOKED ? allocation.receiverId : allocation.accountId;
+        int owner = accounts.find(ownerId);
+        if (accounts.isBlock(owner)) {
+            trades.add(allocation.tradesOf(ownerId), allocation.lots, allocation.value, allocation.fee);
+        }
+        if (result == AllocationState.BOOKED) {
+            book(owner);
+        }
+    }
+
+    private void change(ClientId reference, AllocationState next) {
+        allocation.state = next;
+        state.allocations.put(reference, allocation);
+        outputs.changed(reference, allocation);
+    }
+
+    private void book(int receiver) {
+        int exposure = state.exposure(receiver, instrument());
+        state.exposures.addTraded(exposure, allocation.lots);
+        if (accounts.firm(receiver) != accounts.firm(block())) {
+            state.exposures.addTraded(state.exposures.ofFirm(exposure), allocation.lots);
+        }
+        deliver(block(), receiver, allocation.buy);
+        deliver(receiver, block(), !allocation.buy);
+        outputs.allocated(allocation, /* receives= */ false);
+        outputs.allocated(allocation, /* receives= */ true);
+    }
+
+    private void deliver(int from, int to, boolean shares) {
+        int asset = asset(shares);
+        long amount = amount(shares);
+        balances.receive(balances.find(from, asset), -amount);
+        balances.addToFirm(from, asset, -amount);
+        balances.receive(balances.find(to, asset), amount);
+        balances.addToFirm(to, asset, amount);
+    }
+
+    private int asset(boolean shares) {
+        return shares ? instrument().baseAssetId : instrument().quoteAssetId;
+    }
+
+    private long amount(boolean shares) {
+        return shares ? instrument().baseUnits(allocation.lots) : allocation.money();
+    }
+
+    private int block() {
+        return accounts.find(allocation.accountId);
+    }
+
+    private Instrument instrument() {
+        return state.instruments.get(allocation.instrumentId);
+    }
+}

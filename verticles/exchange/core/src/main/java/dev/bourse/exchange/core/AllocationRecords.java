@@ -1,0 +1,102 @@
+package dev.bourse.exchange.core;
+
+import dev.bourse.exchange.protocol.AllocationState;
+import dev.bourse.exchange.snapshot.StateReader;
+import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.exchange.state.Allocation;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** All pending allocations and the latest others, by the references that block accounts chose. Not thread-safe. */
+final class AllocationRecords {
+    private static final int ID = ClientId.WORDS;
+    private static final int ADDRESSEE = ID + 1;
+    private static final int RECEIVER = ID + 2;
+    private static final int INSTRUMENT = ID + 3;
+    private static final int BUY = ID + 4;
+    private static final int LOTS = ID + 5;
+    private static final int VALUE = ID + 6;
+    private static final int FEE = ID + 7;
+    private static final int STATE = ID + 8;
+
+    private final ClientIds references;
+    private final int maxPending;
+
+    /** @param kept minimum number of latest allocations, and maximum number of pending ones */
+    AllocationRecords(OutputNumbering numbering, int kept) {
+        references = new ClientIds(numbering, STATE - ID + 1, kept);
+        maxPending = kept;
+    }
+
+    boolean hasRoom() {
+        return references.open() < maxPending;
+    }
+
+    /** Reads the allocation with this reference. Returns false if there is none. */
+    boolean find(ClientId reference, AllocationRecord into) {
+        int entry = references.find(reference);
+        if (entry != ClientIds.NONE) {
+            read(entry, into);
+        }
+        return entry != ClientIds.NONE;
+    }
+
+    /** Adds a pending allocation, or stores its end. */
+    void put(ClientId reference, AllocationRecord allocation) {
+        int entry = references.find(reference);
+        if (entry == ClientIds.NONE) {
+            entry = references.add(reference, 0);
+        } else {
+            references.close(entry);
+        }
+        references.setWord(entry, ID, allocation.id);
+        references.setWord(entry, ADDRESSEE, allocation.addresseeId);
+        references.setWord(entry, RECEIVER, allocation.receiverId);
+        references.setWord(entry, INSTRUMENT, allocation.instrumentId);
+        references.setWord(entry, BUY, allocation.buy ? 1 : 0);
+        references.setWord(entry, LOTS, allocation.lots);
+        references.setWord(entry, VALUE, allocation.value);
+        references.setWord(entry, FEE, allocation.fee);
+        references.setWord(entry, STATE, allocation.state.value());
+    }
+
+    /** Returns all allocations of the table, sorted by id. Allocates. */
+    List<Allocation> list() {
+        AllocationRecord found = new AllocationRecord();
+        return IntStream.range(0, references.end())
+                .mapToObj(entry -> {
+                    read(entry, found);
+                    return new Allocation(
+                            found.id,
+                            references.text(entry),
+                            found.accountId,
+                            found.receiverId,
+                            new Allocation.Portion(found.instrumentId, found.buy, found.lots, found.value, found.fee),
+                            found.state);
+                })
+                .sorted(Comparator.comparingLong(Allocation::id))
+                .toList();
+    }
+
+    void save(StateWriter out) {
+        references.save(out);
+    }
+
+    void load(StateReader in) {
+        references.load(in);
+    }
+
+    private void read(int entry, AllocationRecord into) {
+        into.accountId = references.account(entry);
+        into.id = references.word(entry, ID);
+        into.addresseeId = (int) references.word(entry, ADDRESSEE);
+        into.receiverId = (int) references.word(entry, RECEIVER);
+        into.instrumentId = (int) references.word(entry, INSTRUMENT);
+        into.buy = references.word(entry, BUY) != 0;
+        into.lots = references.word(entry, LOTS);
+        into.value = references.word(entry, VALUE);
+        into.fee = references.word(entry, FEE);
+        into.state = AllocationState.get((short) references.word(entry, STATE));
+    }
+}

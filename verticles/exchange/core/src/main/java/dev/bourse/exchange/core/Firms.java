@@ -1,0 +1,122 @@
+package dev.bourse.exchange.core;
+
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.account.Ledger;
+import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.exchange.protocol.OpenFirmAccountDecoder;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.SetFirmDecoder;
+import dev.bourse.exchange.snapshot.StateReader;
+import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.exchange.state.ExchangeStateVisitor;
+
+/**
+ * Creates firms and their accounts, and knows their names. A name exists once, so a repeated command opens nothing. Not
+ * thread-safe.
+ */
+final class Firms {
+    private final CoreState state;
+    private final Accounts accounts;
+    private final FirmOutputs outputs;
+    private final AccountOutputs accountOutputs;
+    /** The number for each name. Names of accounts belong to their firm, and names of firms to the exchange. */
+    private final ClientIds names;
+
+    Firms(CoreState state) {
+        this.state = state;
+        accounts = state.accounts;
+        outputs = new FirmOutputs(state.numbering);
+        accountOutputs = new AccountOutputs(state.numbering);
+        names = new ClientIds(state.numbering, 0, 1);
+    }
+
+    RejectReason set(SetFirmDecoder command, CommandSubject subject) {
+        ClientId name = subject.clientId;
+        name.read(command.buffer(), command.offset() + SetFirmDecoder.nameEncodingOffset());
+        name.setAccount(Accounts.EXCHANGE);
+        if (!name.isText()) {
+            return RejectReason.INVALID_NAME;
+        }
+        if (command.maxAccounts() < 0) {
+            return RejectReason.INVALID_LIMIT;
+        }
+        int entry = names.find(name);
+        int firmId = entry == ClientIds.NONE ? nextNumber() : names.order(entry);
+        if (entry == ClientIds.NONE) {
+            if (isFull(firmId)) {
+                return RejectReason.CAPACITY;
+            }
+            names.add(name, firmId);
+            accounts.openFirm(firmId);
+        }
+        accounts.setMaxAccounts(accounts.find(firmId), command.maxAccounts());
+        outputs.set(name, firmId, command.maxAccounts());
+        return RejectReason.NULL_VAL;
+    }
+
+    RejectReason openAccount(OpenFirmAccountDecoder command, CommandSubject subject) {
+        subject.set(command.firmId(), 0, 0);
+        ClientId name = subject.clientId;
+        name.read(command.buffer(), command.offset() + OpenFirmAccountDecoder.nameEncodingOffset());
+        int firm = accounts.find(command.firmId());
+        int accountId = nextNumber();
+        RejectReason reason =
+                command.blockRaw() > Flag.YES.value() ? RejectReason.MALFORMED : checkNew(firm, name, accountId);
+        if (reason == RejectReason.NULL_VAL) {
+            names.add(name, accountId);
+            accounts.open(accountId);
+            accountOutputs.opened(accountId);
+            int account = accounts.find(accountId);
+            accounts.join(account, firm, command.block() == Flag.YES);
+            outputs.joined(name, accountId, command.block());
+            accounts.setKyc(account, Kyc.VERIFIED, state.numbering.outputNumber + 1);
+            accountOutputs.kycChanged(accountId, Kyc.VERIFIED);
+        }
+        return reason;
+    }
+
+    void visit(ExchangeStateVisitor visitor) {
+        for (int entry = 0; entry < names.end(); entry++) {
+            int id = names.order(entry);
+            int account = accounts.find(id);
+            if (accounts.isFirm(account)) {
+                visitor.firm(id, names.text(entry), accounts.maxAccounts(account));
+            } else {
+                visitor.firmAccount(id, names.account(entry), names.text(entry), accounts.isBlock(account));
+            }
+        }
+    }
+
+    void save(StateWriter out) {
+        names.save(out);
+    }
+
+    void load(StateReader in) {
+        names.load(in);
+    }
+
+    private RejectReason checkNew(int firm, ClientId name, int accountId) {
+        if (!accounts.isFirm(firm)) {
+            return RejectReason.UNKNOWN_FIRM;
+        }
+        if (!name.isText()) {
+            return RejectReason.INVALID_NAME;
+        }
+        if (names.find(name) != ClientIds.NONE) {
+            return RejectReason.ACCOUNT_EXISTS;
+        }
+        if (!accounts.hasRoom(firm)) {
+            return RejectReason.FIRM_MAX_ACCOUNTS;
+        }
+        return isFull(accountId) ? RejectReason.CAPACITY : RejectReason.NULL_VAL;
+    }
+
+    private int nextNumber() {
+        return Math.max(Accounts.FIRST_OF_FIRMS, accounts.ledger().accountEnd());
+    }
+
+    private boolean isFull(int number) {
+        return number > Ledger.MAX_ACCOUNT_ID || accounts.ledger().accounts() >= state.capacities.accounts();
+    }
+}

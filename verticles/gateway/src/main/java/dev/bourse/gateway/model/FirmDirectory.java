@@ -1,0 +1,172 @@
+package dev.bourse.gateway.model;
+
+import dev.bourse.exchange.account.BlockTrades;
+import dev.bourse.exchange.protocol.AllocationState;
+import dev.bourse.exchange.snapshot.StateReader;
+import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.exchange.state.Allocation;
+import dev.bourse.shared.http.problem.ErrorCode;
+import dev.bourse.shared.http.problem.Problem;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The firms of the model, their unallocated trades, all pending allocations and the latest others. Not thread-safe. */
+public final class FirmDirectory {
+    private static final int MAX_TEXT_LENGTH = 36;
+    private static final int MAX = Integer.MAX_VALUE;
+
+    final BlockTrades unallocated = new BlockTrades();
+    private final ReadModel model;
+    private final int maxEnded;
+    private final Map<Integer, Firm> firms = new TreeMap<>();
+    private final Map<Long, Allocation> pending = new TreeMap<>();
+    /** In the order of their ends. */
+    private final LinkedHashMap<Long, Allocation> ended = new LinkedHashMap<>();
+
+    private final Map<Reference, Allocation> byReference = new HashMap<>();
+
+    private record Reference(int account, String text) {}
+
+    FirmDirectory(ReadModel model, int maxEnded) {
+        this.model = model;
+        this.maxEnded = maxEnded;
+    }
+
+    /** All firms by number. */
+    public Collection<Firm> all() {
+        return Collections.unmodifiableCollection(firms.values());
+    }
+
+    /** The firm with the given number. Fails with {@code unknown-firm} if there is none. */
+    public Firm get(int id) {
+        Firm firm = firms.get(id);
+        if (firm == null) {
+            throw Problem.of(ErrorCode.UNKNOWN_FIRM, "The firm " + id + " does not exist")
+                    .field("firm");
+        }
+        return firm;
+    }
+
+    /** The firm that has this number or an account with it, 0 if there is none. */
+    public int firmOf(int number) {
+        Account account = model.accounts.get(number);
+        if (account == null) {
+            return 0;
+        }
+        return account.isFirm ? number : account.firm();
+    }
+
+    /** The allocation with the given id, if it is stored. */
+    public Optional<Allocation> allocation(long id) {
+        return Optional.ofNullable(pending.getOrDefault(id, ended.get(id)));
+    }
+
+    /** The allocation with a block account's reference, if it is stored. */
+    public Optional<Allocation> allocation(int account, String reference) {
+        return Optional.ofNullable(byReference.get(new Reference(account, reference)));
+    }
+
+    /** The trades that a block account has not allocated yet. */
+    public List<Allocation.Portion> unallocated(Account account) {
+        return model.instruments.keySet().stream()
+                .flatMap(instrument -> Stream.of(true, false).map(buy -> {
+                    long key = BlockTrades.key(account.id(), instrument, buy);
+                    return new Allocation.Portion(
+                            instrument, buy, unallocated.lots(key), unallocated.value(key), unallocated.fee(key));
+                }))
+                .filter(portion -> portion.lots() > 0)
+                .toList();
+    }
+
+    void set(int id, String name, int maxAccounts) {
+        Firm firm = firms.computeIfAbsent(id, added -> new Firm(model.accountOf(id)));
+        firm.whole.isFirm = true;
+        firm.whole.name = name;
+        firm.maxAccounts = maxAccounts;
+    }
+
+    void join(int id, int firmId, String name, boolean block) {
+        Firm firm = get(firmId);
+        Account account = model.accountOf(id);
+        account.firm = firm.whole;
+        account.name = name;
+        account.block = block;
+        firm.accounts.put(id, account);
+        firm.byName.put(name, account);
+    }
+
+    /** Holds or releases what the block account has to deliver. The outputs that follow a booking move it. */
+    void changed(Allocation allocation, ListedInstrument instrument) {
+        Allocation.Portion portion = allocation.portion();
+        int sign = allocation.state() == AllocationState.PENDING ? -1 : 1;
+        long delivery = portion.buy() ? instrument.baseUnits(portion.lots()) : portion.value() - portion.fee();
+        model.accountOf(allocation.account())
+                .balanceOf(portion.buy() ? instrument.base() : instrument.quote())
+                .hold(-sign * delivery);
+        int owner = allocation.state() == AllocationState.BOOKED ? allocation.receiver() : allocation.account();
+        if (model.accountOf(owner).block) {
+            unallocated.add(
+                    BlockTrades.key(owner, instrument.id(), portion.buy()),
+                    sign * portion.lots(),
+                    sign * portion.value(),
+                    sign * portion.fee());
+        }
+        store(allocation);
+    }
+
+    void store(Allocation allocation) {
+        pending.remove(allocation.id());
+        (allocation.state() == AllocationState.PENDING ? pending : ended).put(allocation.id(), allocation);
+        byReference.put(new Reference(allocation.account(), allocation.reference()), allocation);
+        parties(allocation).forEach(firm -> firm.allocations.put(allocation.id(), allocation));
+        if (ended.size() > maxEnded) {
+            Allocation oldest = ended.pollFirstEntry().getValue();
+            byReference.remove(new Reference(oldest.account(), oldest.reference()), oldest);
+            parties(oldest).forEach(firm -> firm.allocations.remove(oldest.id()));
+        }
+    }
+
+    private List<Firm> parties(Allocation allocation) {
+        return List.of(get(firmOf(allocation.account())), get(firmOf(allocation.receiver())));
+    }
+
+    void save(StateWriter out) {
+        out.putLong(firms.size());
+        for (Firm firm : firms.values()) {
+            out.putLong(firm.id());
+            out.putText(firm.name());
+            out.putLong(firm.maxAccounts);
+            out.putLong(firm.accounts.size());
+            for (Account account : firm.accounts.values()) {
+                out.putLong(account.id());
+                out.putText(account.name);
+                out.putFlag(account.block);
+            }
+        }
+        unallocated.save(out);
+        out.putLong(ended.size() + pending.size());
+        ended.values().forEach(allocation -> allocation.save(out));
+        pending.values().forEach(allocation -> allocation.save(out));
+    }
+
+    void load(StateReader in) {
+        for (int left = in.getInt("firms", 0, MAX); left > 0; left--) {
+            int firm = in.getInt("firm", 0, MAX);
+            set(firm, in.getText("name", MAX_TEXT_LENGTH), in.getInt("maximum of accounts", 0, MAX));
+            for (int accounts = in.getInt("accounts", 0, MAX); accounts > 0; accounts--) {
+                join(in.getInt("account", 0, MAX), firm, in.getText("name", MAX_TEXT_LENGTH), in.getFlag("block"));
+            }
+        }
+        unallocated.load(in);
+        for (int left = in.getInt("allocations", 0, MAX); left > 0; left--) {
+            store(Allocation.load(in));
+        }
+    }
+}
