@@ -30,6 +30,7 @@
     <module>verticles/marketdata</module>
     <module>verticles/analytics</module>
     <module>verticles/gateway</module>
+    <module>verticles/fix</module>
     <module>verticles/reporting</module>
     <module>verticles/history</module>
     <module>backtest</module>
@@ -57,6 +58,9 @@
     <sbe.version>1.38.1</sbe.version>
     <picocli.version>4.7.7</picocli.version>
     <bouncycastle.version>1.83</bouncycastle.version>
+    <quickfixj.version>2.3.1</quickfixj.version>
+    <!-- QuickFIX/J names 2.1.4, which has known vulnerabilities. It does not work with the TLS filter of 2.2. -->
+    <mina.version>2.1.13</mina.version>
     <flyway.version>13.12.0</flyway.version>
     <postgresql.version>42.7.14</postgresql.version>
     <duckdb.version>2.0.0.1</duckdb.version>
@@ -146,6 +150,7 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-marketdata</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-analytics</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-gateway</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-fix</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-reporting</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-history</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-standalone</artifactId><version>${project.version}</version></dependency>
@@ -164,6 +169,11 @@
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId><version>${aeron.version}</version></dependency>
       <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>
+      <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-core</artifactId><version>${quickfixj.version}</version></dependency>
+      <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-messages-fix44</artifactId><version>${quickfixj.version}</version></dependency>
+      <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-messages-fix50sp2</artifactId><version>${quickfixj.version}</version></dependency>
+      <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-messages-fixt11</artifactId><version>${quickfixj.version}</version></dependency>
+      <dependency><groupId>org.apache.mina</groupId><artifactId>mina-core</artifactId><version>${mina.version}</version></dependency>
       <dependency><groupId>uk.co.real-logic</groupId><artifactId>sbe-tool</artifactId><version>${sbe.version}</version></dependency>
 
       <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${flyway.version}</version></dependency>

@@ -235,6 +235,10 @@ final class ArchitectureRules {
             // The protocol that it serves.
             allowed.add(root + ".client..");
         }
+        if (group.equals("fix")) {
+            // FIX is a further protocol of the gateway, with its users, rights and limits.
+            allowed.add(root + ".gateway..");
+        }
         if (CLIENTS.contains(group)) {
             allowed.addAll(exchange(EXCHANGE_CORE));
             allowed.addAll(exchange(EXCHANGE_CLIENT));

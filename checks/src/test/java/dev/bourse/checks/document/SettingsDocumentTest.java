@@ -6,6 +6,7 @@ import dev.bourse.analytics.AnalyticsGroup;
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataGroup;
 import dev.bourse.exchange.ExchangeGroup;
+import dev.bourse.fix.FixGroup;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.history.HistoryGroup;
 import dev.bourse.marketdata.MarketDataGroup;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 /** {@code docs/settings.md} lists every setting of every process. */
 class SettingsDocumentTest {
     private static final String STANDALONE = "standalone";
-    private static final int PROCESSES = 10;
+    private static final int PROCESSES = 11;
     /** Each feed reads its settings only if it is used. */
     private static final List<String> ALL_FEEDS =
             List.of("--data.feed=exchange,file,generator,http,poll,tcp,binance:A,coinbase:A,kraken:A");
@@ -80,7 +81,8 @@ class SettingsDocumentTest {
                 }),
                 new AnalyticsGroup(),
                 new HistoryGroup(),
-                new ReportingGroup());
+                new ReportingGroup(),
+                new FixGroup());
         groups.forEach(group -> processes.put(group.name(), new Group[] {group}));
         TradingGroup trading = new TradingGroup(ended -> {});
         processes.put(STANDALONE, new Group[] {new ServersGroup(), new DataGroup(trading::feed), trading});

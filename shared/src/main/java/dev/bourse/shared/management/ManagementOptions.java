@@ -36,6 +36,7 @@ public record ManagementOptions(HostPort address, Optional<String> token) {
             case "analytics" -> 9088;
             case "reporting" -> 9089;
             case "history" -> 9091;
+            case "fix" -> 9092;
             default -> 9080;
         };
     }

@@ -1,10 +1,12 @@
 package dev.bourse.gateway;
 
 import dev.bourse.exchange.access.ProcessRole;
+import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.client.ExchangeAddress;
 import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.follow.SnapshotOptions;
+import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.inprocess.InProcessExchange;
 import dev.bourse.gateway.link.CommandLatency;
 import dev.bourse.gateway.link.SequencerLink;
@@ -26,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -80,16 +83,29 @@ public final class GatewayGroup implements Group {
                 node.clock(),
                 node.telemetry(),
                 settings,
-                Optional.of(node.vertx().eventBus()));
+                Optional.of(node.vertx().eventBus()),
+                Optional.empty());
     }
 
     /** Starts without a cluster. */
     public Future<?> deploy(Clock clock, Telemetry telemetry, Settings settings) {
-        return deploy(clock, telemetry, settings, Optional.empty());
+        return deploy(clock, telemetry, settings, Optional.empty(), Optional.empty());
     }
 
-    private Future<?> deploy(Clock clock, Telemetry telemetry, Settings settings, Optional<EventBus> bus) {
-        GatewayOptions options = GatewayOptions.from(settings, ownNode.isPresent());
+    /** Starts only the {@link #parts}, with another folder than that of the settings. */
+    public Future<?> deployWithoutPorts(Clock clock, Telemetry telemetry, Settings settings, Path folder) {
+        return deploy(clock, telemetry, settings, Optional.empty(), Optional.of(folder));
+    }
+
+    /** The parts for further protocols, once the gateway is deployed. */
+    public GatewayParts parts() {
+        return Objects.requireNonNull(server, "the gateway is not deployed").parts();
+    }
+
+    private Future<?> deploy(
+            Clock clock, Telemetry telemetry, Settings settings, Optional<EventBus> bus, Optional<Path> partsFolder) {
+        GatewayOptions configured = GatewayOptions.from(settings, ownNode.isPresent());
+        GatewayOptions options = partsFolder.map(configured::inFolder).orElse(configured);
         FirstPassword first =
                 FirstPassword.from(settings, options.identity().passwords().cost());
         ExchangeAddress address = ExchangeAddress.from(settings);
@@ -107,30 +123,35 @@ public final class GatewayGroup implements Group {
                         clock,
                         telemetry,
                         random,
-                        new GatewayServer.Processes(redis, bus)))
+                        new GatewayServer.Processes(redis, bus, partsFolder.isEmpty())))
                 .compose(created -> vertx.deployVerticle(created).onSuccess(deployed -> {
                     port = created.port();
                     demo = options.identity().registration().demo();
                     server = created;
                     settings.follow(NetworkOptions::rates, created::changeRates);
-                    endpoint = GatewayEndpoint.of(options, port);
-                }))
-                .onSuccess(deployed -> announce(options));
+                    if (partsFolder.isEmpty()) {
+                        endpoint = GatewayEndpoint.of(options, port);
+                        announce(options);
+                    }
+                }));
     }
 
     private GatewayServer.ExchangeAccess access(
             GatewayOptions options, ExchangeAddress address, Clock clock, Telemetry telemetry) {
+        Duration timeout = options.model().limits().timeout();
+        FollowedOutputs.Source readers = ConnectedOutputs.over(() -> ownNode.map(node -> node.apply(timeout))
+                .orElseGet(() -> ExchangeConnection.remotePart(address, NAME, timeout, GatewayGroup::warn)));
         return switch (options.exchange()) {
             case SEQUENCER -> {
                 ModelSnapshots snapshots = snapshots(options.model().snapshots(), telemetry);
                 SequencerLink link = link(options, address, snapshots, clock, telemetry);
-                yield new GatewayServer.ExchangeAccess(link, link, snapshots);
+                yield new GatewayServer.ExchangeAccess(link, link, snapshots, readers);
             }
             case IN_PROCESS -> {
                 LOG.warn("the exchange runs inside this process without a journal, its data is lost at the end");
                 InProcessExchange exchange = new InProcessExchange(clock, STORED_OUTPUTS);
                 yield new GatewayServer.ExchangeAccess(
-                        exchange, exchange, snapshots(SnapshotOptions.none(), telemetry));
+                        exchange, exchange, snapshots(SnapshotOptions.none(), telemetry), readers);
             }
         };
     }
@@ -212,11 +233,7 @@ public final class GatewayGroup implements Group {
         SequencerLink link = new SequencerLink(
                 () -> ownNode.map(node -> node.apply(timeout))
                         .orElseGet(() -> ExchangeConnection.remote(
-                                address,
-                                ProcessRole.GATEWAY,
-                                name,
-                                timeout,
-                                error -> LOG.warn("error on the connection to the exchange", error))),
+                                address, ProcessRole.GATEWAY, name, timeout, GatewayGroup::warn)),
                 snapshots,
                 new CommandLatency(clock, telemetry));
         telemetry.gauge(
@@ -240,6 +257,10 @@ public final class GatewayGroup implements Group {
             return link.ended();
         };
         return link;
+    }
+
+    private static void warn(Throwable error) {
+        LOG.warn("error on the connection to the exchange", error);
     }
 
     private void announce(GatewayOptions options) {

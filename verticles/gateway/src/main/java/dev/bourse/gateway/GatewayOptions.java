@@ -65,13 +65,32 @@ public record GatewayOptions(
         StorageOptions storage = StorageOptions.from(settings);
         return new GatewayOptions(
                 address,
-                tls(settings, address.host(), local),
+                requireTls(settings, "gateway.host", address.host()),
                 storage,
                 IdentityOptions.from(settings, local, demo),
                 NetworkOptions.from(settings),
                 SocketServer.Limits.from(settings, "gateway"),
                 settings.choice("gateway.exchange", ExchangeKind.SEQUENCER),
                 model(settings, storage.folder()));
+    }
+
+    /** The same options for a gateway with another folder. It has the same secret. */
+    GatewayOptions inFolder(Path folder) {
+        SnapshotOptions snapshots = new SnapshotOptions(
+                folder.resolve("snapshots"),
+                model.snapshots().interval(),
+                model.snapshots().outputs());
+        StorageOptions moved =
+                new StorageOptions(folder, storage.secretFile(), storage.auditRetention(), storage.database());
+        return new GatewayOptions(
+                address,
+                tls,
+                moved,
+                identity,
+                network,
+                sockets,
+                exchange,
+                new ModelOptions(model.limits(), model.queue(), snapshots));
     }
 
     private static ModelOptions model(Settings settings, Path folder) {
@@ -87,8 +106,9 @@ public record GatewayOptions(
                         settings, "gateway", settings.path("gateway.snapshot-folder", folder.resolve("snapshots"))));
     }
 
-    /** {@code gateway.plain} allows HTTP without TLS on other addresses than loopback, behind a proxy with TLS. */
-    private static Optional<Tls> tls(Settings settings, String host, boolean local) {
+    /** The certificate for a listener. Only loopback needs none, or {@code gateway.plain} behind a proxy with TLS. */
+    public static Optional<Tls> requireTls(Settings settings, String hostKey, String host) {
+        boolean local = LOOPBACK.contains(host);
         Optional<Path> certificate = settings.readableFile("gateway.tls-certificate");
         Optional<Path> key = settings.readableFile("gateway.tls-key");
         boolean plain = settings.flag("gateway.plain", false);
@@ -100,7 +120,7 @@ public record GatewayOptions(
         Optional<Tls> tls = certificate.flatMap(file -> key.map(keyFile -> new Tls(file, keyFile)));
         if (tls.isEmpty() && !plain && !local) {
             settings.fault(
-                    "gateway.host",
+                    hostKey,
                     "'" + host + "' is not loopback, so it needs gateway.tls-certificate and gateway.tls-key, or"
                             + " gateway.plain=true behind a proxy with TLS");
         }

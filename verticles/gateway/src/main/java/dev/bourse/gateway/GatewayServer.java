@@ -1,6 +1,7 @@
 package dev.bourse.gateway;
 
 import dev.bourse.exchange.follow.ModelSnapshots;
+import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.binary.BinaryCalls;
 import dev.bourse.gateway.binary.BinaryServer;
@@ -65,9 +66,7 @@ public final class GatewayServer extends VerticleBase {
     private final GatewayOptions options;
     private final Storage storage;
     private final FirstPassword firstPassword;
-    private final Exchange exchange;
-    private final Outputs outputs;
-    private final ModelSnapshots snapshots;
+    private final ExchangeAccess access;
     private final Clock clock;
     private final Telemetry telemetry;
     private final SecureRandom random;
@@ -75,7 +74,8 @@ public final class GatewayServer extends VerticleBase {
     private @Nullable OutputQueue queue;
     private @Nullable ExchangeService exchangeService;
     private @Nullable UserManagement identity;
-    private @Nullable RateLimiter rates;
+
+    private volatile @Nullable GatewayParts parts;
     private volatile int port;
     private volatile int binaryPort;
 
@@ -86,10 +86,11 @@ public final class GatewayServer extends VerticleBase {
      * @param outputs sends the outputs to the model
      * @param snapshots snapshots of the model
      */
-    record ExchangeAccess(Exchange commands, Outputs outputs, ModelSnapshots snapshots) {}
+    record ExchangeAccess(
+            Exchange commands, Outputs outputs, ModelSnapshots snapshots, FollowedOutputs.Source readers) {}
 
-    /** The ways to all processes, and to the one of this gateway. */
-    record Processes(Optional<RedisAddress> redis, Optional<EventBus> own) {}
+    /** The ways to all processes, and to the one of this gateway, and whether that one serves the API. */
+    record Processes(Optional<RedisAddress> redis, Optional<EventBus> own, boolean servesApi) {}
 
     GatewayServer(
             GatewayOptions options,
@@ -103,13 +104,15 @@ public final class GatewayServer extends VerticleBase {
         this.options = options;
         this.storage = storage;
         this.firstPassword = firstPassword;
-        exchange = access.commands();
-        outputs = access.outputs();
-        snapshots = access.snapshots();
+        this.access = access;
         this.clock = clock;
         this.telemetry = telemetry;
         this.random = random;
         this.processes = processes;
+    }
+
+    GatewayParts parts() {
+        return Objects.requireNonNull(parts);
     }
 
     int port() {
@@ -122,7 +125,7 @@ public final class GatewayServer extends VerticleBase {
 
     /** Changes the limits of calls. Thread-safe. */
     void changeRates(RateLimiter.Limits limits) {
-        context.runOnContext(called -> Objects.requireNonNull(rates).change(limits));
+        context.runOnContext(called -> parts().entrance().rates().change(limits));
     }
 
     /** The credentials of a program in this process. Thread-safe. */
@@ -143,21 +146,30 @@ public final class GatewayServer extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        return Contract.read(vertx, GatewayApi.GROUP).compose(this::start);
-    }
-
-    private Future<?> start(Contract contract) {
-        ExchangeService service =
-                new ExchangeService(context, vertx, exchange, options.model().limits(), telemetry);
+        ExchangeService service = new ExchangeService(
+                context, vertx, access.commands(), options.model().limits(), telemetry);
         UserManagement management = new UserManagement(
                 vertx, options.identity(), storage, options.storage().auditRetention(), clock, telemetry, random);
         identity = management;
+        Entrance entrance =
+                Entrance.of(vertx, options, management.signatures(), management.audit(service), clock, telemetry);
+        AccountAccess accounts = new AccountAccess(management.users(), service);
+        parts = new GatewayParts(
+                context, service, access.commands(), access.readers(), accounts, entrance, storage.database());
+        follow(service);
+        vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> management.sessions().expire(clock.millis()));
+        return processes.servesApi()
+                ? Contract.read(vertx, GatewayApi.GROUP)
+                        .compose(contract -> serve(contract, management, service, accounts))
+                : management.follow(() -> {});
+    }
+
+    private Future<?> serve(
+            Contract contract, UserManagement management, ExchangeService service, AccountAccess accounts) {
         Authentication authentication = new Authentication(management.sessions(), management.signatures());
         NetworkOptions network = options.network();
-        RateLimiter rateLimiter = new RateLimiter(clock, network.rates(), telemetry);
-        rates = rateLimiter;
-        ConnectionGuard guard = new ConnectionGuard(network.connections(), clock, telemetry);
-        AccountAccess accounts = new AccountAccess(management.users(), service);
+        RateLimiter rateLimiter = parts().entrance().rates();
+        ConnectionGuard guard = parts().entrance().connections();
         EventCalls events = new EventCalls(service, accounts);
         Calls calls = new Calls(service, contract, management.audit(service), telemetry.hop("gateway"))
                 .putIndependent(Call.CONTRACT, request -> Future.succeededFuture(Reply.ok(contract.document())))
@@ -179,10 +191,8 @@ public final class GatewayServer extends VerticleBase {
         GatewayApi rest =
                 new GatewayApi(calls, authentication, rateLimiter, guard, origins, clock, network.sizes(), telemetry);
 
-        follow(service);
         vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> {
             guard.closeSlow();
-            management.sessions().expire(clock.millis());
             socketServer.check();
         });
         Router router = route(rest, contract, guard, socketServer, sockets);
@@ -224,7 +234,7 @@ public final class GatewayServer extends VerticleBase {
 
     @Override
     public Future<?> stop() {
-        outputs.close();
+        access.outputs().close();
         if (exchangeService != null) {
             exchangeService.close();
         }
@@ -240,8 +250,8 @@ public final class GatewayServer extends VerticleBase {
         telemetry.gauge("gateway.outputs.waiting", "outputs that wait to be applied to the model", outputQueue::size);
         exchangeService = service;
         telemetry.health().ready("outputs", () -> readiness(service));
-        outputs.follow(outputQueue);
-        vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> service.snapshot(snapshots, outputQueue));
+        access.outputs().follow(outputQueue);
+        vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> service.snapshot(access.snapshots(), outputQueue));
         service.begin();
     }
 
@@ -269,8 +279,7 @@ public final class GatewayServer extends VerticleBase {
                 .setUseAlpn(false);
         HttpListener listener =
                 new HttpListener(vertx, "gateway", http).clock(clock).connections(shared.guard()::connected);
-        Optional<Certificate> certificate =
-                options.tls().map(files -> new Certificate(vertx, files.certificate(), files.key(), telemetry));
+        Optional<Certificate> certificate = parts().entrance().certificate();
         certificate.ifPresent(listener::certificate);
         Future<?> started = listener.start(router).onSuccess(server -> port = server.actualPort());
         OptionalInt binary = options.network().binaryPort();

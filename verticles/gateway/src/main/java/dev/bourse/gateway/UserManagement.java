@@ -153,11 +153,16 @@ final class UserManagement {
      */
     Future<Void> start(ExchangeService exchange, FirstPassword firstPassword, Runnable closeUnauthenticated) {
         vertx.setPeriodic(CLEANUP_INTERVAL_MILLIS, timer -> deleteUnverified(exchange));
-        return database.users()
-                .follow(new UserChangeListener(users, sessions, clock, closeUnauthenticated))
-                .onSuccess(loaded -> database.start(vertx))
+        return follow(closeUnauthenticated)
                 .compose(loaded -> FirstOperator.create(
                         vertx, storage.folder(), users, changes, random, firstPassword, clock.millis()));
+    }
+
+    /** Loads all users, and follows their changes. */
+    Future<Void> follow(Runnable closeUnauthenticated) {
+        return database.users()
+                .follow(new UserChangeListener(users, sessions, clock, closeUnauthenticated))
+                .onSuccess(loaded -> database.start(vertx));
     }
 
     /** Stores the changes that the database does not have yet. */

@@ -40,7 +40,7 @@ final class LiveMarket implements AutoCloseable {
         values.put("marketdata.folder", folder.resolve("marketdata").toString());
         values.put("analytics.snapshot-folder", folder.resolve("analytics").toString());
         values.put("history.folder", folder.resolve("history").toString());
-        for (String group : List.of("web", "gateway", "marketdata", "analytics", "history", "reporting")) {
+        for (String group : List.of("web", "gateway", "fix", "marketdata", "analytics", "history", "reporting")) {
             values.put(group + ".port", "0");
         }
         values.put("participants.stocks", "10");

@@ -72,7 +72,7 @@ class OpenPortsIT {
         List<String> command = JavaCommand.of(StandaloneApplication.class, JavaCommand.quick("-Xmx768m"));
         command.addAll(List.of("--exchange.port=" + EXCHANGE_PORT, "--participants.stocks=5"));
         for (String group :
-                List.of("management", "web", "gateway", "marketdata", "analytics", "history", "reporting")) {
+                List.of("management", "web", "gateway", "fix", "marketdata", "analytics", "history", "reporting")) {
             command.add("--" + group + ".port=0");
         }
         Process started = Command.prepare(Map.of(), command.toArray(String[]::new))

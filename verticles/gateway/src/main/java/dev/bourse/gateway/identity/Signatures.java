@@ -6,6 +6,7 @@ import dev.bourse.shared.http.limit.Address;
 import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -86,20 +87,30 @@ public final class Signatures {
         // An unknown key takes as long as a known one, so that the time does not show which keys exist.
         String text = text(method, target, signed.timestamp(), signed.nonce(), body);
         boolean right = secretOf(signed.key()).verifies(text, signed.signature());
-        User user = users.ofKey(signed.key()).filter(User::enabled).orElse(null);
+        Principal principal = owner(signed.key(), right, "signature", from, nowMillis);
+        rejectReplay(signed, nowMillis);
+        return principal;
+    }
+
+    /** The caller that shows the secret of a key itself, as the password of a FIX logon. */
+    public Principal principal(String key, String shownSecret, Address from, long nowMillis) {
+        boolean right = MessageDigest.isEqual(
+                secretOf(key).text().getBytes(StandardCharsets.UTF_8), shownSecret.getBytes(StandardCharsets.UTF_8));
+        return owner(key, right, "secret", from, nowMillis);
+    }
+
+    private Principal owner(String id, boolean right, String proof, Address from, long nowMillis) {
+        User user = users.ofKey(id).filter(User::enabled).orElse(null);
         Key key = user == null
                 ? null
-                : user.key(signed.key())
-                        .filter(known -> known.isCurrent(nowMillis))
-                        .orElse(null);
+                : user.key(id).filter(known -> known.isCurrent(nowMillis)).orElse(null);
         if (!right || user == null || key == null) {
-            throw invalid("Bourse-Signature", "The key is unknown or has expired, or the signature is wrong");
+            throw invalid("Bourse-Signature", "The key is unknown or has expired, or the " + proof + " is wrong");
         }
         if (!key.admits(from)) {
             throw Problem.of(ErrorCode.ADDRESS_NOT_ALLOWED, "The key may not be used from " + from)
                     .field("Bourse-Key");
         }
-        rejectReplay(signed, nowMillis);
         return new Principal(user.name(), user.role(), "key:" + key.id(), key.scopes());
     }
 

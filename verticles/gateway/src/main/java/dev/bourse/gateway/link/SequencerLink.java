@@ -71,6 +71,12 @@ public final class SequencerLink implements Exchange, Outputs {
         return Future.all(answers).map(CompositeFuture::list);
     }
 
+    @Override
+    public boolean offer(byte[] command) {
+        ExchangeClient current = client;
+        return current != null && current.isConnected() && current.send(new UnsafeBuffer(command), 0, command.length);
+    }
+
     private void dispatch(List<byte[]> group, Predicate<ExchangeClient> sending) {
         ExchangeClient current = client;
         if (current == null || commands.isWithoutLeader()) {

@@ -183,6 +183,11 @@ public final class ReadModel implements ExchangeModel {
         return Optional.ofNullable(accounts.get(id));
     }
 
+    /** All accounts. */
+    public Collection<Account> accounts() {
+        return Collections.unmodifiableCollection(accounts.values());
+    }
+
     /** The highest account number below those of firms. */
     public int highestAccount() {
         return highestAccount;

@@ -14,6 +14,11 @@ public interface Exchange {
      */
     Future<CommittedAnswer> submit(byte[] command);
 
+    /** Sends a command whose outcome the caller takes from the outputs. Returns false if it cannot be sent now. */
+    default boolean offer(byte[] command) {
+        return !submit(command).failed();
+    }
+
     /** Sends commands that the exchange applies in order and with no other command in between, or not at all. */
     Future<List<CommittedAnswer>> submitTogether(List<byte[]> commands);
 }

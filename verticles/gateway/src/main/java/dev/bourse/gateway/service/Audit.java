@@ -10,6 +10,7 @@ import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.AuditLog;
 import dev.bourse.shared.access.Role;
 import dev.bourse.shared.http.Reply;
+import dev.bourse.shared.http.limit.Address;
 import dev.bourse.shared.http.problem.Problem;
 import dev.bourse.shared.time.Clock;
 import io.vertx.core.Future;
@@ -72,6 +73,19 @@ public final class Audit {
         this.log = log;
         this.values = values;
         this.clock = clock;
+    }
+
+    /** Records that a client of another protocol has begun a session. */
+    public void recordLogon(Principal principal, Address from, String call, String session) {
+        AuditEntry.Caller caller = new AuditEntry.Caller(
+                principal.user(), principal.role().word(), principal.credential(), from.toString());
+        log.addEventually(new AuditEntry(
+                0,
+                clock.millis(),
+                caller,
+                call,
+                new JsonObject().put("session", session).encode(),
+                new Outcome(200, "", "", "")));
     }
 
     /** Executes a call, and records it if it belongs in the log. */

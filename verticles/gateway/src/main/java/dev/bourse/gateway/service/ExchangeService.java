@@ -3,6 +3,7 @@ package dev.bourse.gateway.service;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.follow.ModelStart;
 import dev.bourse.exchange.output.LastOutput;
+import dev.bourse.exchange.output.NumberedOutputConsumer;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.ReadModel;
@@ -56,6 +57,7 @@ public final class ExchangeService implements Outputs.Consumer {
     private final PriorityQueue<Waiter> waiting =
             new PriorityQueue<>((left, right) -> Long.compare(left.number, right.number));
     private final Queue<Consumer<AccountEvent>> listeners = new ArrayDeque<>();
+    private final Queue<NumberedOutputConsumer> followers = new ArrayDeque<>();
     private final Queue<Runnable> replaced = new ArrayDeque<>();
     private final Counter unanswered;
     private final Counter overloaded;
@@ -118,6 +120,11 @@ public final class ExchangeService implements Outputs.Consumer {
                 vertx.setTimer(pauses.nextMillis(), again -> begin());
             }
         });
+    }
+
+    /** Adds a listener that gets each output after the model has applied it. */
+    public void onOutputs(NumberedOutputConsumer listener) {
+        followers.add(listener);
     }
 
     /** Ends the retries. */
@@ -255,6 +262,7 @@ public final class ExchangeService implements Outputs.Consumer {
             return;
         }
         last.take(number, buffer, offset, length);
+        followers.forEach(follower -> follower.onOutput(number, buffer, offset, length));
         wake(number);
     }
 

@@ -41,7 +41,7 @@ public final class Folder implements AutoCloseable {
         if (lock(channel) == null) {
             channel.close();
             throw new StartFailure("another gateway uses the folder " + path
-                    + ". Stop it, or set another folder with --gateway.folder");
+                    + ". Stop it, or set another folder with --gateway.folder or --fix.folder");
         }
         return new Folder(path, channel);
     }

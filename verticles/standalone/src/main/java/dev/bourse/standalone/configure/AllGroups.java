@@ -4,6 +4,7 @@ import dev.bourse.analytics.AnalyticsGroup;
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataGroup;
 import dev.bourse.exchange.ExchangeGroup;
+import dev.bourse.fix.FixGroup;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.history.HistoryGroup;
 import dev.bourse.marketdata.MarketDataGroup;
@@ -48,6 +49,7 @@ final class AllGroups {
                 new AnalyticsGroup(),
                 new HistoryGroup(),
                 new ReportingGroup(),
+                new FixGroup(),
                 new ParticipantsGroup(gateway));
         groups.forEach(group -> Application.check(settings, group));
         TradingGroup.isEnabled(settings);

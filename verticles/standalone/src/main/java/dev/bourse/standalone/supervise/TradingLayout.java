@@ -25,6 +25,7 @@ final class TradingLayout {
             "marketdata",
             "analytics",
             "reporting",
+            "fix",
             "history",
             "participants",
             "services",

@@ -8,6 +8,7 @@ import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.client.ExchangeAddress;
 import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.fix.FixGroup;
 import dev.bourse.gateway.GatewayEndpoint;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.history.HistoryGroup;
@@ -85,7 +86,8 @@ public final class TradingGroup implements Group {
                 reporting,
                 new SimulatedServicesGroup(() -> connect(NO_COMMANDS)),
                 participants,
-                history);
+                history,
+                new FixGroup(gateway));
     }
 
     /** Runs the same services for the nodes in the settings, which are other processes. */

@@ -35,6 +35,7 @@ public final class SequencedExchange {
     private final ExchangeCore core;
     private final Listener listener;
     private final ClientRecords clients = new ClientRecords();
+    private final CommandStreams streams = new CommandStreams();
     private final AnswerCollector collector = new AnswerCollector();
     private final AnswerBatch answers;
     private final OutputBatcher outputs;
@@ -183,12 +184,14 @@ public final class SequencedExchange {
     public void save(StateWriter out) {
         core.save(out);
         clients.save(out);
+        streams.save(out);
     }
 
     /** Replaces the complete state with a saved one. */
     public void load(StateReader in) {
         core.load(in);
         clients.load(in);
+        streams.load(in);
     }
 
     private void command(ClientRecord client, long sequence, DirectBuffer buffer, int offset, int length) {
@@ -200,8 +203,9 @@ public final class SequencedExchange {
         }
         long commandNumber = 0;
         int at = answers.end();
-        collector.begin(Messages.correlationOfCommand(buffer, offset, length), answers.bytes(), at);
-        if (!Messages.isSkip(buffer, offset)) {
+        long correlationId = Messages.correlationOfCommand(buffer, offset, length);
+        collector.begin(correlationId, answers.bytes(), at);
+        if (!Messages.isSkip(buffer, offset) && streams.admit(correlationId)) {
             listener.onCommand(buffer, offset, length, timestamp);
             core.apply(buffer, offset, length, timestamp, answeredOutput);
             commandNumber = core.commandNumber();

@@ -1,0 +1,32 @@
+package dev.bourse.fix.order;
+
+import dev.bourse.fix.message.FixBody;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.model.ReadModel;
+
+/** The client of a session, with the rights that it has at the moment. */
+public interface OrderClient {
+    /** The gateway's model. While a session catches up, the model is ahead of it. */
+    ReadModel model();
+
+    /** Whether the client speaks FIX 5.0 SP2, and not 4.4. */
+    boolean isFix50();
+
+    /** Throws a {@code Problem} if the client may not make a call now. */
+    void admit(Call call);
+
+    /** The account for which the client trades, or a thrown {@code Problem}. 0 names its own. */
+    int tradingAccount(int named);
+
+    /** Whether the client may see the orders of an account. */
+    boolean mayRead(int account);
+
+    /** The id of the connection whose end cancels a new order, or 0. */
+    long connectionId();
+
+    /** An ExecID for the next message, if that has no output of the exchange. */
+    String nextExecId();
+
+    /** Stores and sends a message. */
+    void send(FixBody message);
+}

@@ -1,0 +1,291 @@
+package dev.bourse.fix.order;
+
+import dev.bourse.exchange.protocol.AllCancelledDecoder;
+import dev.bourse.exchange.protocol.CancelReason;
+import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
+import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderReplacedDecoder;
+import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
+import dev.bourse.exchange.protocol.RejectedDecoder;
+import dev.bourse.fix.message.FixBody;
+import dev.bourse.gateway.order.Rejections;
+import dev.bourse.shared.http.problem.ErrorCode;
+import dev.bourse.shared.http.problem.Problem;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import quickfix.field.CopyMsgIndicator;
+import quickfix.field.ExecID;
+import quickfix.field.ExecType;
+import quickfix.field.OrdStatus;
+import quickfix.field.OrigClOrdID;
+import quickfix.field.Text;
+import quickfix.field.TransactTime;
+
+/**
+ * Applies the outputs of the exchange to the orders of a session, and reports each change to the client.
+ *
+ * <p>Another process gets the same state from a {@link #checkpoint}, the requests after it and the outputs after it. It
+ * is silent up to the last output that was {@link #reported}. Not thread-safe.
+ */
+public final class OrderReporter {
+    final SessionOrders orders;
+    final boolean dropCopy;
+
+    private final OrderClient client;
+    private final OrderReports reports;
+    private final ModelOrders fromModel;
+    private long applied;
+    private long silentUntil;
+    private long reported;
+    private long timeMillis;
+    private @Nullable ReportRouter router;
+
+    /**
+     * @param stream the session's stream of commands
+     * @param dropCopy whether the session reports all orders that the client may read, and not its own
+     */
+    public OrderReporter(OrderClient client, int stream, boolean dropCopy) {
+        this.client = client;
+        this.dropCopy = dropCopy;
+        orders = new SessionOrders(stream);
+        reports = new OrderReports(client);
+        fromModel = new ModelOrders(client, orders, reports);
+    }
+
+    /** Starts a new session after the last output in the model. */
+    public void begin() {
+        applied = client.model().applied();
+        if (dropCopy) {
+            fromModel.addReadable();
+        }
+    }
+
+    /** Continues a session with its checkpoint and its later results of {@link RequestQueue#saveNew}. */
+    public void resume(byte[] checkpoint, List<byte[]> laterRequests, long lastReported) {
+        EntryBytes in = new EntryBytes(checkpoint);
+        applied = in.getLong();
+        orders.load(in);
+        laterRequests.forEach(orders.requests::loadNew);
+        reported = lastReported;
+        silentUntil = lastReported;
+        if (!dropCopy && orders.isIdle()) {
+            applied = Math.max(applied, client.model().applied());
+        }
+    }
+
+    /** Continues from the model, because the exchange has deleted the outputs. The client gets the orders' states. */
+    public void skipLostOutputs() {
+        fromModel.restateAll();
+        begin();
+    }
+
+    /** The whole state. */
+    public byte[] checkpoint() {
+        EntryBytes out = new EntryBytes();
+        out.putLong(applied());
+        orders.save(out);
+        return out.written();
+    }
+
+    /** The requests that wait for the exchange. */
+    public RequestQueue requests() {
+        return orders.requests;
+    }
+
+    /** The number of the last output that the state includes. */
+    public long applied() {
+        return router == null ? applied : Math.max(applied, router.number());
+    }
+
+    /** The number of the last output that has a report. */
+    public long reported() {
+        return reported;
+    }
+
+    /** Takes the next outputs from a router, which must not be ahead of this session. */
+    public void follow(ReportRouter next) {
+        unfollow();
+        router = next;
+        next.add(this);
+    }
+
+    /** Takes no more outputs. */
+    public void unfollow() {
+        applied = applied();
+        if (router != null) {
+            router.remove(this);
+            router = null;
+        }
+    }
+
+    /** Moves to an output. Returns false if the state includes it already. */
+    boolean advance(long number, long timeMicros) {
+        boolean isNew = number > applied;
+        applied = Math.max(applied, number);
+        timeMillis = timeMicros / 1_000;
+        return isNew;
+    }
+
+    /** Returns whether the session follows the order. */
+    boolean accepted(OrderAcceptedDecoder event) {
+        boolean follows = dropCopy ? client.mayRead(event.accountId()) : answer(event.correlationId()) != null;
+        if (follows) {
+            SessionOrder order = SessionOrder.of(event);
+            orders.add(order);
+            report(reports.change(order, ExecType.NEW));
+        }
+        return follows;
+    }
+
+    void executed(ExecutedDecoder event) {
+        SessionOrder order = find(event.accountId(), event.orderId());
+        if (order != null) {
+            long filled = order.quantity - event.remaining();
+            // An order that comes from the model has this execution already.
+            order.value += filled > order.filled ? event.value() : 0;
+            order.filled = filled;
+            order.status = OrdStatus.PARTIALLY_FILLED;
+            if (event.remaining() == 0) {
+                orders.end(order, OrdStatus.FILLED);
+            }
+            report(reports.trade(order, event));
+        }
+    }
+
+    void cancelled(OrderCancelledDecoder event, boolean requested) {
+        PendingRequest request = requested ? answer(event.correlationId()) : null;
+        SessionOrder order = find(event.accountId(), event.orderId());
+        if (order == null) {
+            changedForeignOrder(request);
+            return;
+        }
+        String original = rename(order, request);
+        orders.end(order, SessionOrder.statusAfter(event.reason()));
+        report(reports.change(order, order.status == OrdStatus.EXPIRED ? ExecType.EXPIRED : ExecType.CANCELED)
+                .put(OrigClOrdID.FIELD, original)
+                .put(
+                        Text.FIELD,
+                        event.reason() == CancelReason.REQUESTED
+                                ? ""
+                                : event.reason().name().toLowerCase(Locale.ROOT).replace('_', '-')));
+    }
+
+    void replaced(OrderReplacedDecoder event, boolean requested) {
+        PendingRequest request = requested ? answer(event.correlationId()) : null;
+        SessionOrder order = find(event.accountId(), event.orderId());
+        if (order == null) {
+            changedForeignOrder(request);
+            return;
+        }
+        String original = rename(order, request);
+        order.price = event.price();
+        order.quantity = event.quantity();
+        order.stopPrice = event.stopPrice() == 0 ? order.stopPrice : event.stopPrice();
+        report(
+                requested
+                        ? reports.change(order, ExecType.REPLACED).put(OrigClOrdID.FIELD, original)
+                        : reports.restated(order, "moved"));
+    }
+
+    void triggered(OrderTriggeredDecoder event) {
+        SessionOrder order = find(event.accountId(), event.orderId());
+        if (order != null) {
+            report(
+                    client.isFix50()
+                            ? reports.change(order, ExecType.TRIGGERED_OR_ACTIVATED_BY_SYSTEM)
+                            : reports.restated(order, "triggered"));
+        }
+    }
+
+    void allCancelled(AllCancelledDecoder event) {
+        PendingRequest request = answer(event.correlationId());
+        if (request != null) {
+            send(reports.massCancelled(request, event.orders()));
+        }
+    }
+
+    void rejected(RejectedDecoder event) {
+        PendingRequest request = answer(event.correlationId());
+        if (request == null) {
+            return;
+        }
+        OrderIdentity order = request.order();
+        if (request.wasVoided(event)) {
+            reject(
+                    request,
+                    Problem.of(
+                            ErrorCode.EXCHANGE_UNAVAILABLE,
+                            "The request did not reach the exchange in time, and was not executed"));
+        } else if (order.instrument() == 0) {
+            reject(request, Rejections.problem(event.reason()));
+        } else {
+            reject(
+                    request,
+                    Rejections.problem(event.reason(), event.allowed(), reports.instrument(order), order.buy()));
+        }
+    }
+
+    private void reject(PendingRequest request, Problem problem) {
+        switch (request.kind()) {
+            case NEW ->
+                report(OrderReports.because(
+                        reports.unaccepted(request, ExecType.REJECTED, OrdStatus.REJECTED), problem));
+            case REPLACE, CANCEL ->
+                send(OrderReports.cancelReject(
+                        request.kind(),
+                        request.clientId(),
+                        request.originalId(),
+                        orders.find(request.order().firstClientId()),
+                        problem));
+            case MASS_CANCEL ->
+                send(reports.massCancelReject(request.clientId(), OrderReports.scopeOf(request), problem));
+            case VOID -> {}
+        }
+    }
+
+    /** The client did not wait for the rejection of an order whose ClOrdID the account has used in another session. */
+    private void changedForeignOrder(@Nullable PendingRequest request) {
+        if (request != null) {
+            reject(
+                    request,
+                    Problem.of(
+                            ErrorCode.DUPLICATE_CLIENT_ORDER_ID,
+                            "Another session of the account has an order with this OrigClOrdID(41). That order was"
+                                    + " changed"));
+        }
+    }
+
+    /** Gives an order the ClOrdID of a request, and returns the previous one. */
+    private String rename(SessionOrder order, @Nullable PendingRequest request) {
+        if (request == null) {
+            return "";
+        }
+        String original = order.clientId;
+        orders.rename(order, request.clientId());
+        return original;
+    }
+
+    private @Nullable SessionOrder find(int account, long id) {
+        return dropCopy ? fromModel.findReadable(account, id) : orders.find(id);
+    }
+
+    /** The exchange skips a request if its number was used before, which a database that lost entries causes. */
+    private @Nullable PendingRequest answer(long correlationId) {
+        return orders.requests.answer(
+                correlationId, skipped -> reject(skipped, Problem.of(ErrorCode.EXCHANGE_UNAVAILABLE)));
+    }
+
+    private void report(FixBody report) {
+        String execId = applied == reported ? client.nextExecId() : String.valueOf(applied);
+        send(report.put(ExecID.FIELD, execId).put(CopyMsgIndicator.FIELD, dropCopy ? "Y" : ""));
+    }
+
+    private void send(FixBody message) {
+        if (applied > silentUntil) {
+            reported = applied;
+            client.send(message.putTime(TransactTime.FIELD, timeMillis));
+        }
+    }
+}

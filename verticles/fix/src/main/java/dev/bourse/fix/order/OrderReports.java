@@ -1,0 +1,235 @@
+package dev.bourse.fix.order;
+
+import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.fix.message.FixBody;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.model.Step;
+import dev.bourse.shared.http.problem.ErrorCode;
+import dev.bourse.shared.http.problem.Problem;
+import org.jspecify.annotations.Nullable;
+import quickfix.field.AvgPx;
+import quickfix.field.BusinessRejectReason;
+import quickfix.field.ClOrdID;
+import quickfix.field.CommType;
+import quickfix.field.Commission;
+import quickfix.field.CumQty;
+import quickfix.field.CxlRejReason;
+import quickfix.field.CxlRejResponseTo;
+import quickfix.field.ExecID;
+import quickfix.field.ExecRestatementReason;
+import quickfix.field.ExecType;
+import quickfix.field.LastLiquidityInd;
+import quickfix.field.LastPx;
+import quickfix.field.LastQty;
+import quickfix.field.LeavesQty;
+import quickfix.field.MassActionReportID;
+import quickfix.field.MassCancelRejectReason;
+import quickfix.field.MassCancelRequestType;
+import quickfix.field.MassCancelResponse;
+import quickfix.field.MsgType;
+import quickfix.field.OrdRejReason;
+import quickfix.field.OrdStatus;
+import quickfix.field.OrdType;
+import quickfix.field.OrderID;
+import quickfix.field.OrderQty;
+import quickfix.field.OrigClOrdID;
+import quickfix.field.Price;
+import quickfix.field.RefMsgType;
+import quickfix.field.RefSeqNum;
+import quickfix.field.SecondaryExecID;
+import quickfix.field.StopPx;
+import quickfix.field.Symbol;
+import quickfix.field.Text;
+import quickfix.field.TotalAffectedOrders;
+import quickfix.field.TrdMatchID;
+
+/** Writes the messages about the orders of a client. */
+public final class OrderReports {
+    private static final String NONE = "NONE";
+
+    private final OrderClient client;
+
+    OrderReports(OrderClient client) {
+        this.client = client;
+    }
+
+    /** The Text for a problem: the error code of the REST API, and the reason. */
+    public static String text(Problem problem) {
+        return problem.code().word() + ": " + problem.detail();
+    }
+
+    /** The answer to a message that has no other one for a problem. */
+    public static FixBody businessReject(String type, int number, Problem problem) {
+        return new FixBody(MsgType.BUSINESS_MESSAGE_REJECT)
+                .put(RefSeqNum.FIELD, number)
+                .put(RefMsgType.FIELD, type)
+                .put(
+                        BusinessRejectReason.FIELD,
+                        problem.code().status() == 403
+                                ? BusinessRejectReason.NOT_AUTHORIZED
+                                : BusinessRejectReason.OTHER)
+                .put(Text.FIELD, text(problem));
+    }
+
+    ListedInstrument instrument(OrderIdentity order) {
+        return client.model().instrument(order.instrument()).orElseThrow();
+    }
+
+    /** A report without an execution. Some clients take a report without LastQty for one. */
+    FixBody change(SessionOrder order, char execType) {
+        return state(order, execType).put(LastQty.FIELD, 0);
+    }
+
+    FixBody status(SessionOrder order) {
+        return change(order, ExecType.ORDER_STATUS).put(ExecID.FIELD, client.nextExecId());
+    }
+
+    /** A change that the client did not ask for. */
+    FixBody restated(SessionOrder order, String why) {
+        return change(order, ExecType.RESTATED)
+                .put(ExecRestatementReason.FIELD, ExecRestatementReason.MARKET_OPTION)
+                .put(Text.FIELD, why);
+    }
+
+    FixBody trade(SessionOrder order, ExecutedDecoder event) {
+        ListedInstrument instrument = instrument(order.identity);
+        FixBody report = state(order, ExecType.TRADE)
+                .put(LastQty.FIELD, instrument.lot().text(event.quantity()))
+                .put(LastPx.FIELD, price(instrument, event.price()))
+                .put(client.isFix50() ? TrdMatchID.FIELD : SecondaryExecID.FIELD, event.matchId())
+                .put(Commission.FIELD, instrument.quote().text(event.fee()))
+                .put(CommType.FIELD, CommType.ABSOLUTE);
+        return switch (event.liquidity()) {
+            case MAKER -> report.put(LastLiquidityInd.FIELD, LastLiquidityInd.ADDED_LIQUIDITY);
+            case TAKER -> report.put(LastLiquidityInd.FIELD, LastLiquidityInd.REMOVED_LIQUIDITY);
+            // FIX 4.4 has no code for an auction.
+            case AUCTION, NULL_VAL ->
+                client.isFix50() ? report.put(LastLiquidityInd.FIELD, LastLiquidityInd.AUCTION) : report;
+        };
+    }
+
+    /** A report on a new order that the exchange has not accepted. */
+    FixBody unaccepted(PendingRequest request, char execType, char status) {
+        ListedInstrument instrument = instrument(request.order());
+        String quantity = instrument.lot().text(request.quantity());
+        return withoutOrder(execType, status)
+                .put(ClOrdID.FIELD, request.clientId())
+                .put(OrderCodes.ACCOUNT, request.order().account())
+                .put(Symbol.FIELD, instrument.symbol())
+                .put(OrderCodes.SIDE, OrderCodes.side(request.order().buy()))
+                .put(OrderQty.FIELD, quantity)
+                .put(LeavesQty.FIELD, status == OrdStatus.PENDING_NEW ? quantity : "0");
+    }
+
+    /** A report on a request that did not go to the exchange. It repeats the fields of the request. */
+    FixBody refused(OrderFields request, char execType, Problem problem) {
+        FixBody report = withoutOrder(execType, OrdStatus.REJECTED)
+                .put(ExecID.FIELD, client.nextExecId())
+                .put(ClOrdID.FIELD, request.text(ClOrdID.FIELD))
+                .put(OrderCodes.ACCOUNT, request.text(OrderCodes.ACCOUNT))
+                .put(Symbol.FIELD, request.has(Symbol.FIELD) ? request.text(Symbol.FIELD) : "[N/A]")
+                .put(
+                        OrderCodes.SIDE,
+                        request.has(OrderCodes.SIDE)
+                                ? request.text(OrderCodes.SIDE).charAt(0)
+                                : quickfix.field.Side.UNDISCLOSED)
+                .put(OrderQty.FIELD, request.text(OrderQty.FIELD))
+                .put(LeavesQty.FIELD, 0);
+        return because(report, problem);
+    }
+
+    static FixBody because(FixBody report, Problem problem) {
+        return report.put(OrdRejReason.FIELD, OrderCodes.orderRejectReason(problem.code()))
+                .put(Text.FIELD, text(problem));
+    }
+
+    static FixBody cancelReject(
+            PendingRequest.Kind kind,
+            String clientId,
+            String originalId,
+            @Nullable SessionOrder order,
+            Problem problem) {
+        return new FixBody(MsgType.ORDER_CANCEL_REJECT)
+                .put(OrderID.FIELD, order == null ? NONE : String.valueOf(order.id))
+                .put(ClOrdID.FIELD, clientId)
+                .put(OrigClOrdID.FIELD, originalId.isEmpty() ? NONE : originalId)
+                .put(OrdStatus.FIELD, order == null ? OrdStatus.REJECTED : order.status)
+                .put(
+                        CxlRejResponseTo.FIELD,
+                        kind == PendingRequest.Kind.CANCEL
+                                ? CxlRejResponseTo.ORDER_CANCEL_REQUEST
+                                : CxlRejResponseTo.ORDER_CANCEL_REPLACE_REQUEST)
+                .put(CxlRejReason.FIELD, OrderCodes.cancelRejectReason(problem.code(), order != null))
+                .put(Text.FIELD, text(problem));
+    }
+
+    FixBody massCancelled(PendingRequest request, long orders) {
+        char scope = scopeOf(request);
+        return massCancelReport(request.clientId(), scope, scope).put(TotalAffectedOrders.FIELD, orders);
+    }
+
+    FixBody massCancelReject(String clientId, char scope, Problem problem) {
+        // In the dictionary of FIX 4.4, the reason has one character. So the code 99 for other reasons is not valid.
+        return massCancelReport(clientId, scope, MassCancelResponse.CANCEL_REQUEST_REJECTED_SEE_MASSCANCELREJECTREASON)
+                .put(
+                        MassCancelRejectReason.FIELD,
+                        problem.code() == ErrorCode.UNKNOWN_INSTRUMENT
+                                ? MassCancelRejectReason.INVALID_OR_UNKNOWN_SECURITY
+                                : MassCancelRejectReason.MASS_CANCEL_NOT_SUPPORTED)
+                .put(Text.FIELD, text(problem));
+    }
+
+    static char scopeOf(PendingRequest massCancel) {
+        return massCancel.order().instrument() == 0
+                ? MassCancelRequestType.CANCEL_ALL_ORDERS
+                : MassCancelRequestType.CANCEL_ORDERS_FOR_A_SECURITY;
+    }
+
+    private FixBody massCancelReport(String clientId, char scope, char response) {
+        String id = client.nextExecId();
+        return new FixBody(MsgType.ORDER_MASS_CANCEL_REPORT)
+                .put(ClOrdID.FIELD, clientId)
+                .put(OrderID.FIELD, id)
+                .put(MassActionReportID.FIELD, client.isFix50() ? id : "")
+                .put(MassCancelRequestType.FIELD, scope)
+                .put(MassCancelResponse.FIELD, response);
+    }
+
+    private static FixBody withoutOrder(char execType, char status) {
+        return new FixBody(MsgType.EXECUTION_REPORT)
+                .put(OrderID.FIELD, NONE)
+                .put(ExecType.FIELD, execType)
+                .put(OrdStatus.FIELD, status)
+                .put(LastQty.FIELD, 0)
+                .put(CumQty.FIELD, 0)
+                .put(AvgPx.FIELD, 0);
+    }
+
+    private FixBody state(SessionOrder order, char execType) {
+        ListedInstrument instrument = instrument(order.identity);
+        Step lot = instrument.lot();
+        boolean hasAverage = order.filled > 0 && instrument.hasDecimalPrices();
+        return new FixBody(MsgType.EXECUTION_REPORT)
+                .put(OrderID.FIELD, order.id)
+                .put(ClOrdID.FIELD, order.clientId)
+                .put(ExecType.FIELD, execType)
+                .put(OrdStatus.FIELD, order.status)
+                .put(OrderCodes.ACCOUNT, order.identity.account())
+                .put(Symbol.FIELD, instrument.symbol())
+                .put(OrderCodes.SIDE, OrderCodes.side(order.identity.buy()))
+                .put(OrderQty.FIELD, lot.text(order.quantity))
+                .put(OrdType.FIELD, OrderCodes.of(order.type))
+                .put(Price.FIELD, price(instrument, order.price))
+                .put(StopPx.FIELD, price(instrument, order.stopPrice))
+                .put(OrderCodes.TIME_IN_FORCE, OrderCodes.of(order.timeInForce))
+                .put(LeavesQty.FIELD, lot.text(order.isOpen() ? order.quantity - order.filled : 0))
+                .put(CumQty.FIELD, lot.text(order.filled))
+                .put(AvgPx.FIELD, hasAverage ? instrument.averagePrice(order.filled, order.value) : "0");
+    }
+
+    private static String price(ListedInstrument instrument, long ticks) {
+        return ticks == 0 || !instrument.hasDecimalPrices()
+                ? ""
+                : instrument.tick().text(ticks);
+    }
+}

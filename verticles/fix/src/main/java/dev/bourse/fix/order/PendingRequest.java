@@ -1,0 +1,83 @@
+package dev.bourse.fix.order;
+
+import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.protocol.PlaceOrderDecoder;
+import dev.bourse.exchange.protocol.RejectedDecoder;
+import dev.bourse.exchange.session.CommandStreams;
+import dev.bourse.exchange.session.Messages;
+import java.util.Arrays;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * A request of the client, until an output answers it.
+ *
+ * @param originalId the OrigClOrdID, empty if there is none
+ * @param order the order. For a mass cancel, its account and its instrument or 0
+ * @param command for the exchange. Its correlation id has its number in the session's stream
+ */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+record PendingRequest(
+        Kind kind, long receivedMillis, String clientId, String originalId, OrderIdentity order, byte[] command) {
+    /** What the client asks for. */
+    enum Kind {
+        NEW,
+        REPLACE,
+        CANCEL,
+        MASS_CANCEL,
+        /** Only uses up its number, and gets no report. */
+        VOID
+    }
+
+    /** A request that the exchange always rejects. */
+    static PendingRequest voided(long correlationId) {
+        byte[] bytes = new byte[CommandWriter.LONGEST];
+        int length = new CommandWriter(new UnsafeBuffer(bytes)).cancelOrder(correlationId, 0, 0);
+        return new PendingRequest(
+                Kind.VOID, 0, "", "", new OrderIdentity(0, 0, false, ""), Arrays.copyOf(bytes, length));
+    }
+
+    long correlationId() {
+        return Messages.correlationOfCommand(new UnsafeBuffer(command), 0, command.length);
+    }
+
+    int number() {
+        return CommandStreams.numberOf(correlationId());
+    }
+
+    /** The command, or a void one with the same number if the request is too old. The exchange applies one of them. */
+    byte[] commandUnlessBefore(long oldestMillis) {
+        return kind != Kind.CANCEL && receivedMillis < oldestMillis
+                ? voided(correlationId()).command()
+                : command;
+    }
+
+    /** Whether the exchange has rejected a void command in place of this one. */
+    boolean wasVoided(RejectedDecoder event) {
+        return event.commandTemplateId() != Messages.templateId(new UnsafeBuffer(command), 0);
+    }
+
+    /** The lots of a new order. */
+    long quantity() {
+        return new UnsafeBuffer(command)
+                .getLong(Messages.HEADER + PlaceOrderDecoder.quantityEncodingOffset(), PlaceOrderDecoder.BYTE_ORDER);
+    }
+
+    void save(EntryBytes out) {
+        out.putText(kind.name());
+        out.putLong(receivedMillis);
+        out.putText(clientId);
+        out.putText(originalId);
+        order.save(out);
+        out.putBytes(command);
+    }
+
+    static PendingRequest load(EntryBytes in) {
+        return new PendingRequest(
+                Kind.valueOf(in.getText("kind", 16)),
+                in.getLong(),
+                OrderIdentity.readId(in),
+                OrderIdentity.readId(in),
+                OrderIdentity.load(in),
+                in.getBytes());
+    }
+}

@@ -1,0 +1,136 @@
+package dev.bourse.fix.order;
+
+import dev.bourse.exchange.protocol.AllCancelledDecoder;
+import dev.bourse.exchange.protocol.CancelReason;
+import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
+import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderReplacedDecoder;
+import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
+import dev.bourse.exchange.protocol.RejectedDecoder;
+import dev.bourse.exchange.session.CommandStreams;
+import dev.bourse.exchange.state.OutputDecoder;
+import dev.bourse.exchange.state.OutputListener;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes each output to the sessions that it concerns: those of its request and order, and drop copies. Not
+ * thread-safe.
+ */
+public final class ReportRouter implements OutputListener {
+    private final OutputDecoder decoder = new OutputDecoder(this);
+    private final Int2ObjectHashMap<OrderReporter> byStream = new Int2ObjectHashMap<>();
+    private final Long2ObjectHashMap<OrderReporter> byOrder = new Long2ObjectHashMap<>();
+    private final List<OrderReporter> dropCopies = new ArrayList<>();
+    private long number;
+    private long timeMicros;
+
+    /** @param after the number of the output before the first one */
+    public ReportRouter(long after) {
+        number = after;
+    }
+
+    /** Applies the next output. */
+    public void onOutput(DirectBuffer buffer, int offset) {
+        decoder.decode(buffer, offset);
+    }
+
+    void add(OrderReporter session) {
+        byStream.put(session.requests().stream(), session);
+        if (session.dropCopy) {
+            dropCopies.add(session);
+        } else {
+            session.orders.open().forEach(order -> byOrder.put(order.id, session));
+        }
+    }
+
+    void remove(OrderReporter session) {
+        byStream.remove(session.requests().stream());
+        if (session.dropCopy) {
+            dropCopies.remove(session);
+        } else {
+            session.orders.open().forEach(order -> byOrder.remove(order.id));
+        }
+    }
+
+    @Override
+    public long number() {
+        return number;
+    }
+
+    @Override
+    public void onHeader(long next, long micros) {
+        number = next;
+        timeMicros = micros;
+    }
+
+    @Override
+    public void onOrderAccepted(OrderAcceptedDecoder event) {
+        notify(requester(event.correlationId()), session -> {
+            if (session.accepted(event)) {
+                byOrder.put(event.orderId(), session);
+            }
+        });
+        notifyWithCopies(null, session -> session.accepted(event));
+    }
+
+    @Override
+    public void onExecuted(ExecutedDecoder event) {
+        OrderReporter owner = event.remaining() == 0 ? byOrder.remove(event.orderId()) : byOrder.get(event.orderId());
+        notifyWithCopies(owner, session -> session.executed(event));
+    }
+
+    @Override
+    public void onOrderCancelled(OrderCancelledDecoder event) {
+        boolean requested =
+                event.reason() == CancelReason.REQUESTED || event.reason() == CancelReason.REPLACED_BELOW_FILLED;
+        Consumer<OrderReporter> cancelled = session -> session.cancelled(event, requested);
+        notifyWithCopies(byOrder.remove(event.orderId()), cancelled);
+        notify(requester(event.correlationId()), cancelled);
+    }
+
+    @Override
+    public void onOrderReplaced(OrderReplacedDecoder event) {
+        Consumer<OrderReporter> replaced = session -> session.replaced(event, event.automatic() == Flag.NO);
+        notifyWithCopies(byOrder.get(event.orderId()), replaced);
+        notify(requester(event.correlationId()), replaced);
+    }
+
+    @Override
+    public void onOrderTriggered(OrderTriggeredDecoder event) {
+        notifyWithCopies(byOrder.get(event.orderId()), session -> session.triggered(event));
+    }
+
+    @Override
+    public void onAllCancelled(AllCancelledDecoder event) {
+        notify(requester(event.correlationId()), session -> session.allCancelled(event));
+    }
+
+    @Override
+    public void onRejected(RejectedDecoder event) {
+        notify(requester(event.correlationId()), session -> session.rejected(event));
+    }
+
+    private @Nullable OrderReporter requester(long correlationId) {
+        return byStream.get(CommandStreams.streamOf(correlationId));
+    }
+
+    private void notifyWithCopies(@Nullable OrderReporter owner, Consumer<OrderReporter> event) {
+        notify(owner, event);
+        dropCopies.forEach(copy -> notify(copy, event));
+    }
+
+    /** A session gets an output once, even if both its request and its order belong to the session. */
+    private void notify(@Nullable OrderReporter session, Consumer<OrderReporter> event) {
+        if (session != null && session.advance(number, timeMicros)) {
+            event.accept(session);
+        }
+    }
+}

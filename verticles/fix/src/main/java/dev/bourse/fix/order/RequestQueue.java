@@ -1,0 +1,176 @@
+package dev.bourse.fix.order;
+
+import dev.bourse.exchange.session.CommandStreams;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests of a session that no output has answered yet, in the order of their numbers. A request is stored before
+ * its command is sent. The command can be sent any number of times, see {@link CommandStreams}. Not thread-safe.
+ */
+public final class RequestQueue {
+    /** If no output answers for this time, the commands may be lost. */
+    private static final long RESEND_MILLIS = 2_000;
+
+    private static final int MAX_USED_IDS = 2_048;
+
+    private final int stream;
+    private final LinkedHashSet<String> usedIds = new LinkedHashSet<>();
+    private final ArrayDeque<PendingRequest> pending = new ArrayDeque<>();
+    private final ArrayDeque<PendingRequest> unsent = new ArrayDeque<>();
+    private final List<PendingRequest> unsaved = new ArrayList<>();
+    private int last;
+    private int saved;
+    private int stored;
+    private @Nullable PendingRequest oldest;
+    private long oldestSince;
+
+    RequestQueue(int stream) {
+        this.stream = stream;
+    }
+
+    /** The number of requests. */
+    public int size() {
+        return pending.size();
+    }
+
+    /** Returns the requests since the last call or checkpoint. */
+    public byte[] saveNew() {
+        EntryBytes out = new EntryBytes();
+        unsaved.forEach(request -> request.save(out));
+        unsaved.clear();
+        saved = last;
+        return out.written();
+    }
+
+    /** Adds the result of {@link #saveNew}. */
+    public void loadNew(byte[] requests) {
+        loadAll(new EntryBytes(requests));
+    }
+
+    /** Allows sending what was saved. */
+    public void onStored() {
+        stored = saved;
+    }
+
+    /**
+     * Sends the stored commands that are due.
+     *
+     * @param lifetimeMillis older requests are rejected, unless the exchange has them already or they cancel an order
+     * @param exchange returns false if it cannot take a command now
+     */
+    public void send(long nowMillis, long lifetimeMillis, Predicate<byte[]> exchange) {
+        if (!Objects.equals(oldest, pending.peek())) {
+            oldest = pending.peek();
+            oldestSince = nowMillis;
+        } else if (oldest != null && nowMillis - oldestSince >= RESEND_MILLIS) {
+            oldestSince = nowMillis;
+            unsent.clear();
+            unsent.addAll(pending);
+        }
+        while (startsAtOrBefore(unsent, stored)
+                && exchange.test(unsent.getFirst().commandUnlessBefore(nowMillis - lifetimeMillis))) {
+            unsent.remove();
+        }
+    }
+
+    int stream() {
+        return stream;
+    }
+
+    long nextCorrelationId() {
+        return CommandStreams.correlationId(stream, last + 1);
+    }
+
+    void add(PendingRequest request) {
+        last = request.number();
+        pending.add(request);
+        unsent.add(request);
+        unsaved.add(request);
+        if (usedIds.add(request.clientId()) && usedIds.size() > MAX_USED_IDS) {
+            usedIds.removeFirst();
+        }
+    }
+
+    /** Whether one of the latest requests had a ClOrdID. */
+    boolean hasUsed(String clientId) {
+        return usedIds.contains(clientId);
+    }
+
+    /** The request with a ClOrdID. */
+    @Nullable
+    PendingRequest find(String clientId) {
+        for (PendingRequest request : pending) {
+            if (request.clientId().equals(clientId)) {
+                return request;
+            }
+        }
+        return null;
+    }
+
+    /** Removes the request that an output answers, and those before it. Null if there is none. */
+    @Nullable
+    PendingRequest answer(long correlationId, Consumer<PendingRequest> skipped) {
+        PendingRequest answered = null;
+        if (CommandStreams.streamOf(correlationId) == stream) {
+            int number = CommandStreams.numberOf(correlationId);
+            while (startsAtOrBefore(unsent, number)) {
+                unsent.remove();
+            }
+            while (startsAtOrBefore(pending, number)) {
+                if (answered != null) {
+                    skipped.accept(answered);
+                }
+                answered = pending.remove();
+            }
+        }
+        return answered;
+    }
+
+    /** Replaces all requests with void ones, and returns them. A further one follows, whose answer removes all. */
+    List<PendingRequest> voidAll() {
+        List<PendingRequest> all = List.copyOf(pending);
+        pending.clear();
+        unsent.clear();
+        all.forEach(request -> add(PendingRequest.voided(request.correlationId())));
+        add(PendingRequest.voided(nextCorrelationId()));
+        return all;
+    }
+
+    void save(EntryBytes out) {
+        out.putLong(last);
+        out.putLong(usedIds.size());
+        usedIds.forEach(out::putText);
+        pending.forEach(request -> request.save(out));
+        unsaved.clear();
+        saved = last;
+    }
+
+    void load(EntryBytes in) {
+        last = (int) in.getLong();
+        for (long left = in.getLong(); left > 0; left--) {
+            usedIds.add(OrderIdentity.readId(in));
+        }
+        loadAll(in);
+    }
+
+    private void loadAll(EntryBytes in) {
+        while (in.hasMore()) {
+            add(PendingRequest.load(in));
+        }
+        unsaved.clear();
+        saved = last;
+        stored = last;
+    }
+
+    private static boolean startsAtOrBefore(ArrayDeque<PendingRequest> requests, int number) {
+        // A difference, because the numbers wrap around.
+        return !requests.isEmpty() && number - requests.getFirst().number() >= 0;
+    }
+}

@@ -1,0 +1,92 @@
+package dev.bourse.fix.order;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The open orders of a session, its latest ended ones, and its requests. Not thread-safe. */
+final class SessionOrders {
+    private static final int MAX_ENDED = 256;
+
+    final RequestQueue requests;
+
+    private final Long2ObjectHashMap<SessionOrder> byId = new Long2ObjectHashMap<>();
+    private final Map<String, SessionOrder> byClientId = new HashMap<>();
+    private final ArrayDeque<SessionOrder> ended = new ArrayDeque<>();
+
+    SessionOrders(int stream) {
+        requests = new RequestQueue(stream);
+    }
+
+    @Nullable
+    SessionOrder find(long id) {
+        return byId.get(id);
+    }
+
+    /** The order whose first or latest ClOrdID this is. */
+    @Nullable
+    SessionOrder find(String clientId) {
+        return byClientId.get(clientId);
+    }
+
+    /** The open orders, oldest first. */
+    List<SessionOrder> open() {
+        return byId.values().stream()
+                .filter(SessionOrder::isOpen)
+                .sorted(Comparator.comparingLong(order -> order.id))
+                .toList();
+    }
+
+    boolean isIdle() {
+        return byId.size() == ended.size() && requests.size() == 0;
+    }
+
+    void add(SessionOrder order) {
+        byId.put(order.id, order);
+        byClientId.put(order.identity.firstClientId(), order);
+        byClientId.put(order.clientId, order);
+        if (!order.isOpen()) {
+            end(order, order.status);
+        }
+    }
+
+    void rename(SessionOrder order, String clientId) {
+        if (!order.clientId.equals(order.identity.firstClientId())) {
+            byClientId.remove(order.clientId, order);
+        }
+        order.clientId = clientId;
+        byClientId.put(clientId, order);
+    }
+
+    void end(SessionOrder order, char status) {
+        order.status = status;
+        ended.add(order);
+        if (ended.size() > MAX_ENDED) {
+            remove(ended.remove());
+        }
+    }
+
+    void remove(SessionOrder order) {
+        byId.remove(order.id);
+        byClientId.remove(order.identity.firstClientId(), order);
+        byClientId.remove(order.clientId, order);
+    }
+
+    void save(EntryBytes out) {
+        out.putLong(byId.size());
+        ended.forEach(order -> order.save(out));
+        open().forEach(order -> order.save(out));
+        requests.save(out);
+    }
+
+    void load(EntryBytes in) {
+        for (long left = in.getLong(); left > 0; left--) {
+            add(SessionOrder.load(in));
+        }
+        requests.load(in);
+    }
+}

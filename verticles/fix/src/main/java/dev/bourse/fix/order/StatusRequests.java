@@ -1,0 +1,104 @@
+package dev.bourse.fix.order;
+
+import dev.bourse.fix.message.FixBody;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.shared.http.problem.ErrorCode;
+import dev.bourse.shared.http.problem.Problem;
+import java.util.List;
+import java.util.Optional;
+import quickfix.field.ExecID;
+import quickfix.field.ExecType;
+import quickfix.field.LastRptRequested;
+import quickfix.field.MassStatusReqID;
+import quickfix.field.MassStatusReqType;
+import quickfix.field.OrdStatus;
+import quickfix.field.OrdStatusReqID;
+import quickfix.field.OrderID;
+import quickfix.field.OrigClOrdID;
+import quickfix.field.Symbol;
+import quickfix.field.TotNumReports;
+
+/** Answers requests for the state of orders, without the exchange. */
+record StatusRequests(OrderClient client, SessionOrders orders, OrderReports reports) {
+    void ofOne(OrderFields fields) {
+        client.admit(Call.ORDER);
+        FixBody report = byId(fields.number(OrderID.FIELD))
+                .or(() -> byClientId(fields))
+                .orElseGet(() -> unknown(fields, "No stored order has this OrderID(37) or ClOrdID(11)"));
+        client.send(report.put(OrdStatusReqID.FIELD, fields.text(OrdStatusReqID.FIELD)));
+    }
+
+    /** Sends the state of an order if a request with the same ClOrdID came before. */
+    boolean answerIfKnown(OrderFields fields) {
+        client.admit(Call.PLACE_ORDER);
+        // Only new orders give their ClOrdID to the exchange.
+        if (fields.has(OrigClOrdID.FIELD) && !orders.requests.hasUsed(fields.clientId())) {
+            return false;
+        }
+        Optional<FixBody> report = byClientId(fields);
+        report.ifPresent(client::send);
+        return report.isPresent();
+    }
+
+    void ofAll(OrderFields fields) {
+        client.admit(Call.ORDERS);
+        List<SessionOrder> open = selected(fields);
+        if (open.isEmpty()) {
+            sendPart(unknown(fields, "The session has no such open orders"), fields, 0, true);
+        }
+        for (int i = 0; i < open.size(); i++) {
+            sendPart(reports.status(open.get(i)), fields, open.size(), i == open.size() - 1);
+        }
+    }
+
+    private FixBody unknown(OrderFields fields, String why) {
+        return reports.refused(fields, ExecType.ORDER_STATUS, Problem.of(ErrorCode.UNKNOWN_ORDER, why));
+    }
+
+    private List<SessionOrder> selected(OrderFields fields) {
+        int account = fields.account();
+        int instrument = switch ((int) fields.number(MassStatusReqType.FIELD)) {
+            case MassStatusReqType.STATUS_FOR_ALL_ORDERS -> 0;
+            case MassStatusReqType.STATUS_FOR_ORDERS_FOR_A_SECURITY ->
+                client.model().listed(fields.text(Symbol.FIELD)).id();
+            default -> throw fields.invalid("MassStatusReqType", MassStatusReqType.FIELD, "1 and 7");
+        };
+        return orders.open().stream()
+                .filter(order -> client.mayRead(order.identity.account()))
+                .filter(order -> account == 0 || order.identity.account() == account)
+                .filter(order -> instrument == 0 || order.identity.instrument() == instrument)
+                .filter(order -> !fields.has(OrderCodes.SIDE) || order.identity.buy() == fields.isBuy())
+                .toList();
+    }
+
+    private void sendPart(FixBody report, OrderFields request, int total, boolean last) {
+        client.send(report.put(MassStatusReqID.FIELD, request.text(MassStatusReqID.FIELD))
+                .put(TotNumReports.FIELD, total)
+                .put(LastRptRequested.FIELD, last ? 'Y' : 'N'));
+    }
+
+    private Optional<FixBody> byId(long id) {
+        return Optional.ofNullable(orders.find(id))
+                .or(() -> client.model()
+                        .order(id)
+                        .filter(order -> client.mayRead(order.account()))
+                        .map(SessionOrder::of))
+                .map(reports::status);
+    }
+
+    private Optional<FixBody> byClientId(OrderFields fields) {
+        String id = fields.clientId();
+        PendingRequest pending = orders.requests.find(id);
+        if (pending != null && pending.kind() == PendingRequest.Kind.NEW) {
+            return Optional.of(reports.unaccepted(pending, ExecType.ORDER_STATUS, OrdStatus.PENDING_NEW)
+                    .put(ExecID.FIELD, client.nextExecId()));
+        }
+        return Optional.ofNullable(
+                        orders.find(pending == null ? id : pending.order().firstClientId()))
+                .or(() -> client.model()
+                        .account(client.tradingAccount(fields.account()))
+                        .flatMap(account -> account.orderOfClient(id))
+                        .map(SessionOrder::of))
+                .map(reports::status);
+    }
+}

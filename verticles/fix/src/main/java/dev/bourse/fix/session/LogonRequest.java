@@ -1,0 +1,126 @@
+package dev.bourse.fix.session;
+
+import dev.bourse.fix.message.FixFrames;
+import dev.bourse.shared.http.problem.ErrorCode;
+import dev.bourse.shared.http.problem.Problem;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import quickfix.FixVersions;
+import quickfix.InvalidMessage;
+import quickfix.Message;
+import quickfix.MessageUtils;
+import quickfix.SessionID;
+import quickfix.field.ApplVerID;
+import quickfix.field.DefaultApplVerID;
+import quickfix.field.EncryptMethod;
+import quickfix.field.HeartBtInt;
+import quickfix.field.MsgType;
+import quickfix.field.ResetSeqNumFlag;
+import quickfix.field.Username;
+
+/**
+ * The first message of a connection. It is read before the dictionaries are, which an unknown client must not cause.
+ *
+ * @param id the session, with this side as the sender
+ */
+record LogonRequest(SessionID id, Message message, boolean dropCopy) {
+    private static final int CANCEL_ON_DISCONNECT = 8013;
+    private static final int MAX_HEARTBEAT_SECONDS = 300;
+    private static final String DROP_COPY = "-DROP";
+    private static final Pattern NAME = Pattern.compile("[\\x21-\\x7E]{1,64}");
+
+    /** Empty if the message is not a Logon in a supported version. */
+    static Optional<LogonRequest> of(String text, String compId) {
+        try {
+            Message message = new Message(text);
+            SessionID named = MessageUtils.getReverseSessionID(message);
+            SessionID id = new SessionID(
+                    named.getBeginString(),
+                    named.getSenderCompID(),
+                    named.getSenderSubID(),
+                    named.getTargetCompID(),
+                    named.getTargetSubID());
+            boolean supported = id.getBeginString().equals(FixVersions.BEGINSTRING_FIX44)
+                    || id.getBeginString().equals(FixVersions.BEGINSTRING_FIXT11);
+            return supported && FixFrames.field(text, MsgType.FIELD).equals(MsgType.LOGON)
+                    ? Optional.of(
+                            new LogonRequest(id, message, id.getSenderCompID().equals(compId + DROP_COPY)))
+                    : Optional.empty();
+        } catch (InvalidMessage | RuntimeException garbled) {
+            return Optional.empty();
+        }
+    }
+
+    /** Throws a {@link Problem} if a field is not allowed. */
+    void check(String compId) {
+        require(
+                dropCopy || id.getSenderCompID().equals(compId),
+                "TargetCompID(56)",
+                compId + " or " + compId + DROP_COPY);
+        require(NAME.matcher(id.getTargetCompID()).matches(), "SenderCompID(49)", "1 to 64 printable ASCII characters");
+        require(
+                id.getTargetSubID().length() <= 64 && id.getSenderSubID().length() <= 64,
+                "A SubID",
+                "at most 64 characters");
+        require(
+                !dropCopy || id.getSenderSubID().matches("([1-9]\\d{0,8})?"),
+                "TargetSubID(57)",
+                "the number of an account");
+        require(
+                field(HeartBtInt.FIELD).matches("0{0,6}[1-9]\\d{0,2}") && heartbeatSeconds() <= MAX_HEARTBEAT_SECONDS,
+                "HeartBtInt(108)",
+                "1 to " + MAX_HEARTBEAT_SECONDS);
+        require(field(EncryptMethod.FIELD).equals("0"), "EncryptMethod(98)", "0");
+        require(
+                !id.isFIXT() || field(DefaultApplVerID.FIELD).equals(ApplVerID.FIX50SP2),
+                "DefaultApplVerID(1137)",
+                "9");
+        require(field(CANCEL_ON_DISCONNECT).matches("[YN]?"), "CancelOnDisconnect(8013)", "Y or N");
+    }
+
+    private static void require(boolean valid, String field, String allowed) {
+        if (!valid) {
+            throw Problem.of(ErrorCode.INVALID_FIELD, field + " must be " + allowed);
+        }
+    }
+
+    /** Tells the session from the others of its user. */
+    String name() {
+        return String.join(" ", id.getBeginString(), id.getTargetCompID(), id.getSenderCompID())
+                + (copiedAccount() == 0 ? "" : " " + copiedAccount());
+    }
+
+    /** The account or the firm to which a drop copy is limited, or 0. */
+    int copiedAccount() {
+        return dropCopy && !id.getSenderSubID().isEmpty() ? Integer.parseInt(id.getSenderSubID()) : 0;
+    }
+
+    int heartbeatSeconds() {
+        return Integer.parseInt(field(HeartBtInt.FIELD));
+    }
+
+    boolean resets() {
+        return field(ResetSeqNumFlag.FIELD).equals("Y");
+    }
+
+    boolean cancelsOnDisconnect() {
+        return !dropCopy && field(CANCEL_ON_DISCONNECT).equals("Y");
+    }
+
+    String key() {
+        return field(Username.FIELD);
+    }
+
+    String secret() {
+        return field(quickfix.field.Password.FIELD);
+    }
+
+    private String field(int tag) {
+        return message.getOptionalString(tag).orElse("");
+    }
+
+    @Override
+    public String toString() {
+        return id.toString();
+    }
+}

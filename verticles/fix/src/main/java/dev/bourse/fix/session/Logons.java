@@ -1,0 +1,160 @@
+package dev.bourse.fix.session;
+
+import dev.bourse.fix.message.FixBody;
+import dev.bourse.fix.message.FixFrames;
+import dev.bourse.fix.order.OrderReports;
+import dev.bourse.fix.store.SessionPosition;
+import dev.bourse.gateway.Entrance;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.shared.http.limit.Address;
+import dev.bourse.shared.http.problem.ErrorCode;
+import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.shared.telemetry.Counter;
+import dev.bourse.shared.telemetry.Telemetry;
+import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import quickfix.field.MsgType;
+import quickfix.field.Text;
+
+/** Authenticates clients, and takes their sessions from the database. Runs on the gateway's context. */
+final class Logons {
+    private static final Logger LOG = LoggerFactory.getLogger(Logons.class);
+    /** Maximum number of messages that are sent again after a reset. */
+    private static final int MAX_UNCONFIRMED = 40_000;
+
+    private final SessionHost host;
+    private final Counter refused;
+    private final Map<String, FixSession> sessions = new HashMap<>();
+    private final Set<String> opening = new HashSet<>();
+    private final Map<String, Future<?>> prepared = new HashMap<>();
+
+    Logons(SessionHost host, Telemetry telemetry) {
+        this.host = host;
+        refused = telemetry.counter("fix.logons.refused", "FIX logons that got no session");
+        telemetry.gauge("fix.sessions", "FIX sessions of this process", sessions::size);
+    }
+
+    List<FixSession> sessions() {
+        return List.copyOf(sessions.values());
+    }
+
+    /** Takes the first message of a connection. Fails if the connection gets no session. */
+    Future<?> accept(FixSocket connection, String first) {
+        LogonRequest logon = LogonRequest.of(first, host.options().compId()).orElse(null);
+        return Future.succeededFuture()
+                .compose(begun -> logon == null
+                        ? Future.failedFuture("the first message is not a Logon")
+                        : open(connection, logon, authenticate(connection.address, logon)))
+                .onFailure(failure -> {
+                    refused.increment();
+                    LOG.debug("refusing a FIX logon from {}", connection.address, failure);
+                    // A Logout has a sequence number. It would confuse a client that only has to try again.
+                    if (logon != null && failure instanceof Problem problem && !isTemporary(problem)) {
+                        FixBody logout = new FixBody(MsgType.LOGOUT).put(Text.FIELD, OrderReports.text(problem));
+                        connection.socket.write(
+                                new FixFrames(logon.id())
+                                        .frame(logout, 1, host.clock().millis()),
+                                StandardCharsets.ISO_8859_1.name());
+                    }
+                    connection.socket.close();
+                });
+    }
+
+    private static boolean isTemporary(Problem problem) {
+        return problem.code() == ErrorCode.TOO_MANY_REQUESTS || problem.code().status() >= 500;
+    }
+
+    private Principal authenticate(Address from, LogonRequest logon) {
+        Entrance entrance = host.gateway().entrance();
+        entrance.rates().admit(from);
+        logon.check(host.options().compId());
+        Principal principal = entrance.signatures()
+                .principal(logon.key(), logon.secret(), from, host.clock().millis());
+        entrance.rates().admit(principal);
+        host.gateway().exchange().requireCurrent();
+        if (logon.dropCopy()) {
+            Call.ORDERS.check(principal);
+        }
+        if (logon.copiedAccount() != 0 && !host.gateway().accounts().mayRead(principal, logon.copiedAccount())) {
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "The user may not read the account " + logon.copiedAccount());
+        }
+        return principal;
+    }
+
+    private Future<Void> open(FixSocket connection, LogonRequest logon, Principal principal) {
+        String key = principal.user() + " " + logon.name();
+        FixSession previous = sessions.get(key);
+        if ((previous != null && !previous.hasEnded()) || !opening.add(key)) {
+            return Future.failedFuture("the session has another connection");
+        }
+        List<String> unconfirmed = new ArrayList<>();
+        return prepare(logon.id().getBeginString())
+                .compose(ready -> previous == null ? Future.succeededFuture() : previous.released.future())
+                .compose(free -> connection.closed().isComplete()
+                        ? Future.failedFuture("the client has left")
+                        : host.tables()
+                                .claim(
+                                        principal.user(),
+                                        logon.name(),
+                                        host.options().maxSessionsOfUser()))
+                .compose(position -> host.gateway()
+                        .exchange()
+                        .reached(position.reportedOutput())
+                        .compose(current ->
+                                logon.resets() ? readUnconfirmed(position, unconfirmed) : Future.succeededFuture())
+                        .compose(read -> host.tables().orders(position))
+                        .map(orders ->
+                                resume(new FixSession(host, connection, logon, principal, position), position, orders)))
+                .andThen(result -> opening.remove(key))
+                .onFailure(failure -> LOG.warn("cannot open the FIX session {}: {}", key, failure.toString()))
+                .onSuccess(session -> {
+                    sessions.put(key, session);
+                    session.released.future().onComplete(released -> sessions.remove(key, session));
+                    host.gateway()
+                            .entrance()
+                            .audit()
+                            .recordLogon(principal, connection.address, "fixLogon", logon.name());
+                    session.start(unconfirmed);
+                })
+                .mapEmpty();
+    }
+
+    private static FixSession resume(FixSession session, SessionPosition position, List<byte[]> orders) {
+        if (orders.isEmpty()) {
+            session.orders.begin();
+        } else {
+            session.orders.resume(orders.getFirst(), orders.subList(1, orders.size()), position.reportedOutput());
+        }
+        return session;
+    }
+
+    private Future<Void> readUnconfirmed(SessionPosition position, List<String> found) {
+        int from = Math.max(position.unconfirmed(), position.nextSent() - MAX_UNCONFIRMED);
+        return host.tables().messages(position, from, position.nextSent(), page -> {
+            found.addAll(page);
+            return Future.succeededFuture();
+        });
+    }
+
+    /** Tables and dictionaries take a second. A process without FIX clients never needs them. */
+    private Future<?> prepare(String version) {
+        prepared.values().removeIf(Future::failed);
+        return prepared.computeIfAbsent(
+                version,
+                first -> host.tables()
+                        .prepare()
+                        .compose(ready -> host.gateway().context().executeBlocking(() -> {
+                            EngineSetup.prepare(version);
+                            return version;
+                        })));
+    }
+}

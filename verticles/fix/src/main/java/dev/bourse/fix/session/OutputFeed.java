@@ -1,0 +1,190 @@
+package dev.bourse.fix.session;
+
+import dev.bourse.exchange.follow.ModelStart;
+import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.exchange.output.OutputsPurgedException;
+import dev.bourse.fix.order.ReportRouter;
+import dev.bourse.gateway.GatewayParts;
+import dev.bourse.gateway.port.OutputQueue;
+import dev.bourse.gateway.port.Outputs;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives each session the outputs after its own position. Sessions that are behind share a replay from the exchange's
+ * recording, until it reaches the gateway's model. Runs on the gateway's context.
+ */
+final class OutputFeed {
+    private static final Logger LOG = LoggerFactory.getLogger(OutputFeed.class);
+    private static final int MAX_REPLAYS = 4;
+    private static final int QUEUE = 4_096;
+    private static final long MAX_PARK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private final GatewayParts gateway;
+    private final Set<FixSession> live = new LinkedHashSet<>();
+    private final Set<FixSession> waiting = new LinkedHashSet<>();
+    private final List<SharedReplay> replays = new ArrayList<>();
+    private ReportRouter router = new ReportRouter(0);
+
+    OutputFeed(GatewayParts gateway) {
+        this.gateway = gateway;
+        gateway.exchange().onOutputs((number, buffer, offset, length) -> route(router, live, buffer, offset));
+        gateway.exchange().onReplaced(() -> logOut(live, "The gateway has restarted its model"));
+    }
+
+    void add(FixSession session) {
+        if (session.orders.applied() < present()) {
+            waiting.add(session);
+            return;
+        }
+        if (live.isEmpty()) {
+            router = new ReportRouter(present());
+        }
+        live.add(session);
+        session.orders.follow(router);
+        session.onCaughtUp();
+    }
+
+    void remove(FixSession session) {
+        session.orders.unfollow();
+        live.remove(session);
+        waiting.remove(session);
+        replays.forEach(replay -> replay.sessions.remove(session));
+    }
+
+    /** Starts one replay for all sessions that have come since the last call, and continues the others. */
+    void passTime() {
+        List.copyOf(replays).forEach(SharedReplay::proceed);
+        if (!waiting.isEmpty() && replays.size() < MAX_REPLAYS) {
+            SharedReplay replay = new SharedReplay(new ArrayList<>(waiting));
+            waiting.clear();
+            replays.add(replay);
+            replay.start();
+        }
+    }
+
+    /** Completes when no replay uses the exchange. */
+    Future<?> stop() {
+        replays.forEach(SharedReplay::finish);
+        return Future.all(replays.stream().map(replay -> replay.ended.future()).toList());
+    }
+
+    private long present() {
+        return gateway.exchange().model().applied();
+    }
+
+    private static void route(ReportRouter to, Collection<FixSession> sessions, DirectBuffer buffer, int offset) {
+        try {
+            if (!sessions.isEmpty()) {
+                to.onOutput(buffer, offset);
+            }
+        } catch (RuntimeException fault) {
+            LOG.error("cannot report output {}", to.number(), fault);
+            List.copyOf(sessions).forEach(session -> session.onLost("its state may be incomplete"));
+        }
+    }
+
+    private static void logOut(Collection<FixSession> sessions, String why) {
+        List.copyOf(sessions).forEach(session -> session.logOut(why));
+    }
+
+    private final class SharedReplay implements Outputs.Consumer {
+        private final List<FixSession> sessions;
+        private final ReportRouter behind;
+        private final OutputQueue queue = new OutputQueue(QUEUE, gateway.context(), this);
+        private final Promise<Void> ended = Promise.promise();
+        private volatile boolean finished;
+
+        SharedReplay(List<FixSession> sessions) {
+            this.sessions = sessions;
+            behind = new ReportRouter(sessions.stream()
+                    .mapToLong(session -> session.orders.applied())
+                    .min()
+                    .orElseThrow());
+        }
+
+        void start() {
+            sessions.forEach(session -> session.orders.follow(behind));
+            long from = behind.number() + 1;
+            Thread.ofPlatform().daemon().name("fix-replay").start(() -> read(from));
+        }
+
+        private void read(long from) {
+            IdleStrategy idle = new BackoffIdleStrategy(0, 0, 1_000, MAX_PARK_NANOS);
+            try (FollowedOutputs outputs = gateway.outputs().lasting(from)) {
+                while (!finished) {
+                    idle.idle(outputs.poll(queue));
+                }
+            } catch (RuntimeException failure) {
+                queue.end(failure);
+            } finally {
+                gateway.context().runOnContext(later -> ended.complete());
+            }
+        }
+
+        @Override
+        public void onOutput(long number, DirectBuffer buffer, int offset, int length) {
+            route(behind, sessions, buffer, offset);
+            if (number >= present()) {
+                finish().forEach(OutputFeed.this::add);
+            } else if (number % QUEUE == 0 && !isWanted()) {
+                queue.hold();
+            }
+        }
+
+        void proceed() {
+            if (sessions.isEmpty()) {
+                finish();
+                replays.removeIf(
+                        replay -> replay.finished && replay.ended.future().isComplete());
+            } else if (isWanted()) {
+                queue.release();
+            }
+        }
+
+        private boolean isWanted() {
+            return sessions.stream().allMatch(FixSession::isWritable);
+        }
+
+        @Override
+        public void onEnd(RuntimeException reason) {
+            LOG.warn("cannot replay the outputs after {} for FIX sessions", behind.number(), reason);
+            if (!(reason instanceof OutputsPurgedException)) {
+                logOut(finish(), "The outputs of the exchange cannot be read");
+                return;
+            }
+            for (FixSession session : finish()) {
+                if (session.orders.applied() == behind.number()) {
+                    session.skipLostOutputs();
+                }
+                add(session);
+            }
+        }
+
+        @Override
+        public Runnable begin(ModelStart start) {
+            throw new IllegalStateException("a replay has no model");
+        }
+
+        /** Ends the replay, and returns its sessions. */
+        private List<FixSession> finish() {
+            finished = true;
+            queue.close();
+            List<FixSession> all = List.copyOf(sessions);
+            sessions.clear();
+            all.forEach(session -> session.orders.unfollow());
+            return all;
+        }
+    }
+}

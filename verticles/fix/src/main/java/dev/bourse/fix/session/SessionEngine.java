@@ -1,0 +1,262 @@
+package dev.bourse.fix.session;
+
+import dev.bourse.fix.message.FixBody;
+import dev.bourse.fix.message.FixFrames;
+import dev.bourse.shared.time.Clock;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import quickfix.ApplicationAdapter;
+import quickfix.DataDictionary;
+import quickfix.FieldException;
+import quickfix.FieldMap;
+import quickfix.FieldNotFound;
+import quickfix.IncorrectDataFormat;
+import quickfix.IncorrectTagValue;
+import quickfix.InvalidMessage;
+import quickfix.Message;
+import quickfix.MessageStore;
+import quickfix.MessageUtils;
+import quickfix.RejectLogon;
+import quickfix.Responder;
+import quickfix.Session;
+import quickfix.SessionID;
+import quickfix.UnsupportedMessageType;
+import quickfix.field.ApplVerID;
+import quickfix.field.DefaultApplVerID;
+import quickfix.field.GapFillFlag;
+import quickfix.field.MsgSeqNum;
+import quickfix.field.MsgType;
+import quickfix.field.NewSeqNo;
+import quickfix.field.TestReqID;
+import quickfix.field.Text;
+
+/**
+ * QuickFIX/J's session level for one connection: validation, sequence numbers, heartbeats and rejects. It uses none of
+ * QuickFIX/J's threads, sockets and stores. Not thread-safe.
+ */
+public final class SessionEngine {
+    private static final Logger LOG = LoggerFactory.getLogger(SessionEngine.class);
+    /** Messages after a gap that wait in memory. The ResendRequest also brings the later ones. */
+    private static final int MAX_EARLY = 256;
+
+    private final Listener listener;
+    private final Clock clock;
+    private final Session session;
+    private final FixFrames frames;
+    private final DataDictionary transport;
+    private final DataDictionary application;
+    private final WrittenMessage written = new WrittenMessage();
+    private int early;
+    private int highestEarly;
+    private boolean fillsGap;
+
+    /** Receives what the session level does not do itself. */
+    public interface Listener {
+        /** Handles the next application message. Returns false if its type is not supported. */
+        boolean onApplication(String type, Message message) throws FieldNotFound, IncorrectTagValue;
+
+        /** A Heartbeat answers a TestRequest. */
+        default void onTestAnswer(String id) {}
+
+        /** The client has sent a Logout that names no error, and will read up to the answer. */
+        default void onLogout() {}
+
+        /** The client asks for the messages from one number to before another. */
+        default void onResendRequest(int from, int next) {}
+
+        /** Takes a message for the client. */
+        void write(String message);
+
+        /** The connection must end after the messages so far. */
+        default void onEnd() {}
+    }
+
+    /** @param numbers has the sequence numbers. It need not store messages */
+    public SessionEngine(SessionID id, MessageStore numbers, Listener listener, Clock clock) {
+        this.listener = listener;
+        this.clock = clock;
+        Callbacks callbacks = new Callbacks();
+        session = EngineSetup.create(id, numbers, callbacks);
+        session.setResponder(callbacks);
+        frames = new FixFrames(id);
+        transport = session.getDataDictionaryProvider().getSessionDataDictionary(id.getBeginString());
+        application = id.isFIXT()
+                ? session.getDataDictionaryProvider().getApplicationDataDictionary(new ApplVerID(ApplVerID.FIX50SP2))
+                : transport;
+    }
+
+    /** Takes the first message. Returns whether the client is logged on. */
+    public boolean logOn(String logon, int heartbeatSeconds) {
+        session.setHeartBeatInterval(heartbeatSeconds);
+        receive(logon);
+        return session.isLoggedOn();
+    }
+
+    /** Takes a message of the client. */
+    public void receive(String text) {
+        try {
+            Message message = new Message(text, transport, isAdministrative(text) ? transport : application, true);
+            if (isOtherVersion(message.getHeader(), ApplVerID.FIELD)
+                    || isOtherVersion(message, DefaultApplVerID.FIELD)) {
+                logOut("ApplVerID(1128) and DefaultApplVerID(1137) must be 9");
+            } else if (hasRoomFor(message)) {
+                session.next(message);
+            }
+        } catch (InvalidMessage garbled) {
+            LOG.debug("{}: ignoring a garbled message", session.getSessionID());
+        } catch (FieldNotFound
+                | FieldException
+                | RejectLogon
+                | IncorrectDataFormat
+                | IncorrectTagValue
+                | UnsupportedMessageType
+                | IOException invalid) {
+            logOut("The message is not valid: " + invalid.getMessage());
+        } catch (RuntimeException fault) {
+            LOG.error("{}: cannot handle a message", session.getSessionID(), fault);
+            logOut("The message cannot be handled");
+        }
+    }
+
+    static boolean isAdministrative(String message) {
+        return MessageUtils.isAdminMessage(FixFrames.field(message, MsgType.FIELD));
+    }
+
+    private boolean isOtherVersion(FieldMap fields, int tag) throws FieldNotFound {
+        return fields.isSetField(tag) && !fields.getString(tag).equals(ApplVerID.FIX50SP2);
+    }
+
+    /** QuickFIX/J would keep any number of messages after a gap. */
+    private boolean hasRoomFor(Message message) throws FieldNotFound {
+        int expected = session.getExpectedTargetNum();
+        int number = message.getHeader().isSetField(MsgSeqNum.FIELD)
+                ? message.getHeader().getInt(MsgSeqNum.FIELD)
+                : 0;
+        early = expected > highestEarly ? 0 : early;
+        if (number <= expected) {
+            return true;
+        }
+        if (early >= (message.isAdmin() ? 2 * MAX_EARLY : MAX_EARLY)) {
+            return false;
+        }
+        early++;
+        highestEarly = Math.max(highestEarly, number);
+        return true;
+    }
+
+    /** Sends an application message, and returns its whole text. */
+    public String send(FixBody body) {
+        written.text = frames.frame(body, session.getExpectedSenderNum(), clock.millis());
+        session.send(written);
+        return written.text;
+    }
+
+    void send(Message message) {
+        session.send(message);
+    }
+
+    void sendTestRequest(String id) {
+        session.generateTestRequest(id);
+    }
+
+    /** Sends heartbeats, and ends a silent connection. */
+    void passTime() {
+        try {
+            session.next();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    /** Sends a Logout and ends the connection, without waiting for the client's. */
+    void logOut(String why) {
+        if (session.hasResponder() && !session.isLogoutSent()) {
+            Message logout = new Message();
+            logout.getHeader().setString(MsgType.FIELD, MsgType.LOGOUT);
+            logout.setString(Text.FIELD, why);
+            session.send(logout);
+        }
+        listener.onEnd();
+    }
+
+    /** Gives the listener no more messages for the client. */
+    void close() {
+        try {
+            session.setResponder(null);
+            session.close();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    /** An application message whose text is complete. QuickFIX/J only counts it. */
+    private static final class WrittenMessage extends Message {
+        private static final long serialVersionUID = 1;
+
+        private String text = "";
+
+        WrittenMessage() {
+            getHeader().setString(MsgType.FIELD, MsgType.EXECUTION_REPORT);
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+
+    private final class Callbacks extends ApplicationAdapter implements Responder {
+        @Override
+        public void fromApp(Message message, SessionID id)
+                throws FieldNotFound, IncorrectTagValue, UnsupportedMessageType {
+            if (!listener.onApplication(message.getHeader().getString(MsgType.FIELD), message)) {
+                throw new UnsupportedMessageType();
+            }
+        }
+
+        @Override
+        public void fromAdmin(Message message, SessionID id) throws FieldNotFound {
+            switch (message.getHeader().getString(MsgType.FIELD)) {
+                case MsgType.HEARTBEAT ->
+                    message.getOptionalString(TestReqID.FIELD).ifPresent(listener::onTestAnswer);
+                case MsgType.LOGOUT -> {
+                    if (!message.isSetField(Text.FIELD)) {
+                        listener.onLogout();
+                    }
+                }
+                default -> {}
+            }
+        }
+
+        @Override
+        public void toAdmin(Message message, SessionID id) {
+            fillsGap = message.isSetField(GapFillFlag.FIELD);
+        }
+
+        /** Without stored messages, QuickFIX/J answers a ResendRequest with one gap fill. The listener does better. */
+        @Override
+        public boolean send(String message) {
+            if (fillsGap) {
+                fillsGap = false;
+                listener.onResendRequest(
+                        Math.max(1, FixFrames.numberOf(message)),
+                        Integer.parseInt(FixFrames.field(message, NewSeqNo.FIELD)));
+            } else {
+                listener.write(message);
+            }
+            return true;
+        }
+
+        @Override
+        public void disconnect() {
+            listener.onEnd();
+        }
+
+        @Override
+        public String getRemoteAddress() {
+            return "";
+        }
+    }
+}

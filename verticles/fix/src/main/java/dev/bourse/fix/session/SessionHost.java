@@ -1,0 +1,33 @@
+package dev.bourse.fix.session;
+
+import dev.bourse.fix.store.GroupCommit;
+import dev.bourse.fix.store.SessionTables;
+import dev.bourse.gateway.GatewayParts;
+import dev.bourse.shared.telemetry.Counter;
+import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.shared.time.Clock;
+import java.util.List;
+
+/** What all sessions of a process share. Use it on the gateway's context. */
+record SessionHost(
+        GatewayParts gateway,
+        FixOptions options,
+        List<FixService> services,
+        SessionTables tables,
+        GroupCommit commits,
+        OutputFeed outputs,
+        Counts counts,
+        Clock clock) {
+    /** The counters of sessions. */
+    record Counts(Counter received, Counter sent, Counter resends, Counter slow) {
+        Counts(Telemetry telemetry) {
+            this(
+                    telemetry.counter("fix.messages.received", "FIX messages of clients that are logged on"),
+                    telemetry.counter(
+                            "fix.messages.sent", "FIX messages to clients, without those that were sent again"),
+                    telemetry.counter("fix.resend.requests", "requests of FIX clients for earlier messages"),
+                    telemetry.counter(
+                            "fix.sessions.slow", "FIX clients that were disconnected because they did not read"));
+        }
+    }
+}

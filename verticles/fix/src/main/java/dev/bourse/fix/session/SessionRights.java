@@ -1,0 +1,113 @@
+package dev.bourse.fix.session;
+
+import dev.bourse.fix.message.FixBody;
+import dev.bourse.fix.order.OrderClient;
+import dev.bourse.gateway.GatewayParts;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.gateway.service.CancelOnDisconnect;
+import dev.bourse.shared.http.problem.Problem;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the gateway what the client of a session may do, for each message anew. Runs on the gateway's context. */
+final class SessionRights implements OrderClient {
+    /** Each rejection is stored, so a client must not cause any number of them. */
+    private static final int MAX_LIMITED_A_SECOND = 5_000;
+
+    private final GatewayParts gateway;
+    private final FixSession session;
+    private final Principal principal;
+    private final int copied;
+    private final long cancelSeconds;
+    private final CancelOnDisconnect cancellation;
+    private @Nullable Problem limit;
+    private int limited;
+    private long second;
+
+    SessionRights(SessionHost host, FixSession session, Principal principal, LogonRequest logon) {
+        gateway = host.gateway();
+        this.session = session;
+        this.principal = principal;
+        copied = logon.copiedAccount();
+        cancelSeconds =
+                logon.cancelsOnDisconnect() ? host.options().cancelTimeout().toSeconds() : 0;
+        cancellation = new CancelOnDisconnect(gateway.exchange(), host.clock());
+    }
+
+    /** Counts a message of any type. Returns false if the client ignores the rate limit. */
+    boolean count() {
+        try {
+            limit = null;
+            gateway.entrance().rates().admit(principal);
+        } catch (Problem tooMany) {
+            limit = tooMany;
+            limited++;
+        }
+        return limited <= MAX_LIMITED_A_SECOND;
+    }
+
+    /** Throws a {@link Problem} if the last message is above the rate limit. */
+    void admit() {
+        if (limit != null) {
+            throw limit;
+        }
+    }
+
+    /** Returns false if the key has expired or was revoked. */
+    boolean passTime(long nowMillis) {
+        limited = nowMillis / 1_000 == second ? limited : 0;
+        second = nowMillis / 1_000;
+        cancellation.check(nowMillis);
+        return gateway.entrance().signatures().isLive(principal, nowMillis);
+    }
+
+    void onDisconnected() {
+        cancellation.disconnected();
+    }
+
+    @Override
+    public void admit(Call call) {
+        admit();
+        call.check(principal);
+    }
+
+    @Override
+    public int tradingAccount(int named) {
+        return gateway.accounts().trading(principal, named);
+    }
+
+    @Override
+    public boolean mayRead(int account) {
+        return (copied == 0 || copied == account || copied == model().firms().firmOf(account))
+                && gateway.accounts().mayRead(principal, account);
+    }
+
+    @Override
+    public long connectionId() {
+        if (cancellation.seconds() != cancelSeconds) {
+            cancellation.start(gateway.accounts().home(principal), cancelSeconds);
+        }
+        return cancellation.connectionId();
+    }
+
+    @Override
+    public ReadModel model() {
+        return gateway.exchange().model();
+    }
+
+    @Override
+    public boolean isFix50() {
+        return session.isFix50();
+    }
+
+    @Override
+    public String nextExecId() {
+        return session.journal.nextId();
+    }
+
+    @Override
+    public void send(FixBody message) {
+        session.send(message);
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Connections and sessions of FIX, on the context of a gateway. Messages flow in through QuickFIX/J's session level.
+ * Commands and answers flow out, each after the session's journal has it.
+ */
+@NullMarked
+package dev.bourse.fix.session;
+
+import org.jspecify.annotations.NullMarked;

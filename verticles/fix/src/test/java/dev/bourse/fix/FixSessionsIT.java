@@ -1,0 +1,182 @@
+package dev.bourse.fix;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.fix.TestVenue.Member;
+import dev.bourse.fix.message.FixFrames;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import quickfix.SessionID;
+
+/** Sessions against a real exchange and database. */
+class FixSessionsIT {
+    private static final String TIME = "|60=20260101-00:00:00";
+
+    private final TestVenue venue = TestVenue.shared();
+    private final String symbol = venue.instrument();
+    private final Member buyer = venue.trader();
+    private final FixWire wire = new FixWire(buyer);
+
+    @AfterEach
+    void disconnect() throws IOException {
+        wire.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FIX.4.4", "FIXT.1.1"})
+    void anOrderIsPlacedFilledReplacedAndCancelled(String version) throws IOException {
+        try (FixWire client = new FixWire(buyer, new SessionID(version, "CLIENT", "BOURSE"))) {
+            client.logOn(venue.port(), "");
+            client.send(buy("a")).expect("35=8|11=a|150=0|39=0|151=10|44=100.00|1=" + buyer.account());
+            sell(4);
+            client.expect("11=a|150=F|39=1|32=4|31=100.00|14=4|151=6|6=100.00|851=1");
+            client.send("35=G|11=b|41=a|54=1|40=2|38=8|44=99|55=" + symbol + TIME)
+                    .expect("11=b|41=a|150=5|151=4");
+            client.send("35=H|11=b|54=1|55=" + symbol).expect("150=I|39=1|44=99.00");
+            client.send("35=F|11=c|41=b|54=1|38=8|55=" + symbol + TIME).expect("11=c|41=b|150=4|39=4|151=0|14=4");
+            client.send("35=F|11=d|41=c|54=1|38=8|55=" + symbol + TIME).expect("35=9|11=d|39=4|102=0");
+            client.send("35=q|11=e|530=7" + TIME).expect("35=r|531=7|533=0");
+            client.send("35=q|11=f|530=2" + TIME).expect("35=r|531=0");
+            client.send(buy("g") + "|1=4000000").expect("150=8|103=15");
+        }
+    }
+
+    @Test
+    void aWrongSecretGetsALogoutAndLeavesTheSessionAlone() throws IOException {
+        wire.logOn(venue.port(), "");
+
+        try (FixWire thief = new FixWire(new Member("", "", buyer.key(), "guess", 0))) {
+            FixText.assertHas(thief.logOn(venue.port(), "|141=Y"), "35=5");
+        }
+
+        wire.expectNothing();
+    }
+
+    @Test
+    void aRevokedKeyEndsItsSession() throws IOException {
+        wire.logOn(venue.port(), "");
+
+        venue.call(buyer.token(), "DELETE", "/v1/key/" + buyer.key(), new JsonObject());
+
+        wire.expect("35=5|58=The key has expired or was revoked");
+        assertThat(wire.read()).isEmpty();
+    }
+
+    @Test
+    void aKeyThatOnlyReadsCannotTrade() throws IOException {
+        JsonObject key = venue.call(
+                buyer.token(), "POST", "/v1/key", JsonObject.of("label", "r", "scopes", JsonArray.of("read")));
+        try (FixWire reader = new FixWire(new Member("", "", key.getString("key"), key.getString("secret"), 0))) {
+            reader.logOn(venue.port(), "");
+
+            assertThat(reader.send(buy("a")).expect("150=8")).contains("58=scope-missing");
+        }
+    }
+
+    @Test
+    void whatHappensBetweenTwoConnectionsIsReportedOnceEvenAfterAReset() throws IOException {
+        wire.logOn(venue.port(), "");
+        wire.send(buy("a")).expect("150=0");
+        wire.logOut();
+        sell(3);
+
+        FixText.assertHas(wire.logOn(venue.port(), "|141=Y"), "34=1|141=Y");
+
+        wire.expect("11=a|150=F|14=3");
+        wire.expectNothing();
+    }
+
+    @Test
+    void aResetAfterABrokenConnectionMarksAndRepeatsWhatMayBeLost() throws IOException {
+        wire.logOn(venue.port(), "");
+        String report = wire.send(buy("a")).expect("150=0");
+        wire.close();
+
+        wire.logOn(venue.port(), "|141=Y");
+
+        wire.expect("34=2|97=Y|17=" + FixFrames.field(report, 17));
+        wire.expectNothing();
+    }
+
+    @Test
+    void cancelOnDisconnectCancelsOnlyTheOrdersOfThatConnection() throws IOException {
+        wire.logOn(venue.port(), "");
+        wire.send(buy("stays")).expect("150=0");
+        wire.logOut();
+        wire.logOn(venue.port(), "|8013=Y");
+        wire.send(buy("goes")).expect("150=0");
+        wire.close();
+
+        wire.logOn(venue.port(), "");
+
+        wire.expect("11=goes|150=4|58=disconnected");
+        wire.send("35=AF|584=all|585=7").expect("11=stays|39=0|911=1|912=Y");
+    }
+
+    @Test
+    void aDropCopyHasTheOrdersOfItsAccountAndCannotTrade() throws IOException {
+        wire.logOn(venue.port(), "");
+        wire.send(buy("before")).expect("150=0");
+        try (FixWire copy = new FixWire(buyer, new SessionID("FIX.4.4", "RISK", "BOURSE-DROP"))) {
+            copy.logOn(venue.port(), "");
+            copy.send(buy("b")).expect("35=j|380=3");
+            copy.logOut();
+            sell(2);
+
+            copy.logOn(venue.port(), "");
+
+            copy.expect("11=before|150=F|797=Y|17=" + FixFrames.field(wire.expect("150=F"), 17));
+            copy.expectNothing();
+        }
+    }
+
+    @Test
+    void aSessionMovesToAnotherProcessAndThePreviousOneCanNoLongerTrade() throws Exception {
+        wire.logOn(venue.port(), "");
+        String report = wire.send(buy("a")).expect("150=0");
+        int number = FixFrames.numberOf(report);
+        FixGroup other = venue.startAnother(Map.of());
+        try (FixWire moved = new FixWire(buyer)) {
+            moved.next = wire.next;
+            assertThat(FixFrames.numberOf(moved.logOn(other.port(), ""))).isGreaterThan(number);
+
+            assertThat(wire.send(buy("fenced")).read()).isEmpty();
+            sell(20);
+
+            moved.expect("11=a|150=F|39=2");
+            moved.send("35=2|7=1|16=" + number).expect("35=4|34=1|123=Y|36=" + number);
+            moved.expect("43=Y|34=" + number + "|17=" + FixFrames.field(report, 17));
+            moved.send("35=H|11=fenced|54=1|55=" + symbol).expect("39=8|103=5");
+        } finally {
+            other.stop().await();
+        }
+    }
+
+    private String buy(String id) {
+        return "35=D|11=" + id + "|54=1|38=10|40=2|44=100|55=" + symbol + TIME;
+    }
+
+    private void sell(int quantity) {
+        venue.call(
+                venue.trader().token(),
+                "POST",
+                "/v1/order",
+                JsonObject.of(
+                        "symbol",
+                        symbol,
+                        "side",
+                        "sell",
+                        "orderType",
+                        "limit",
+                        "price",
+                        "100",
+                        "quantity",
+                        "" + quantity));
+    }
+}

@@ -1,0 +1,55 @@
+package dev.bourse.gateway;
+
+import dev.bourse.gateway.identity.Signatures;
+import dev.bourse.gateway.rest.ConnectionGuard;
+import dev.bourse.gateway.rest.RateLimiter;
+import dev.bourse.gateway.service.Audit;
+import dev.bourse.shared.config.HostPort;
+import dev.bourse.shared.config.StartFailure;
+import dev.bourse.shared.http.Certificate;
+import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.shared.time.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.ServerSSLOptions;
+import java.util.Optional;
+
+/** What a client of any protocol has to pass. */
+public record Entrance(
+        Optional<Certificate> certificate,
+        ConnectionGuard connections,
+        Signatures signatures,
+        RateLimiter rates,
+        Audit audit) {
+    static Entrance of(
+            Vertx vertx, GatewayOptions options, Signatures signatures, Audit audit, Clock clock, Telemetry telemetry) {
+        return new Entrance(
+                options.tls().map(files -> new Certificate(vertx, files.certificate(), files.key(), telemetry)),
+                new ConnectionGuard(options.network().connections(), clock, telemetry),
+                signatures,
+                new RateLimiter(clock, options.network().rates(), telemetry),
+                audit);
+    }
+
+    /** Opens a TCP port, with TLS if the gateway has a certificate. Returns its number. */
+    public Future<Integer> listen(Vertx vertx, String portSetting, HostPort address, Handler<NetSocket> sockets) {
+        NetServerOptions options = new NetServerOptions()
+                .setHost(address.host())
+                .setPort(address.port())
+                .setTcpNoDelay(true);
+        return certificate
+                .map(files -> files.load().map(keys -> options.setSsl(true).setKeyCertOptions(keys)))
+                .orElseGet(() -> Future.succeededFuture(options))
+                .compose(ready -> vertx.createNetServer(ready)
+                        .connectHandler(sockets)
+                        .listen()
+                        .recover(failure -> Future.failedFuture(
+                                StartFailure.portTaken(portSetting, address.host(), address.port(), failure))))
+                .onSuccess(server -> certificate.ifPresent(files -> files.renew(server, new ServerSSLOptions())))
+                .map(NetServer::actualPort);
+    }
+}

@@ -1,0 +1,22 @@
+package dev.bourse.gateway;
+
+import dev.bourse.database.Database;
+import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.gateway.port.Exchange;
+import dev.bourse.gateway.service.AccountAccess;
+import dev.bourse.gateway.service.ExchangeService;
+import io.vertx.core.Context;
+
+/**
+ * The parts of a running gateway, with which another module offers a further protocol. Use them on its context.
+ *
+ * @param outputs opens further readers of the exchange's outputs, on any thread
+ */
+public record GatewayParts(
+        Context context,
+        ExchangeService exchange,
+        Exchange commands,
+        FollowedOutputs.Source outputs,
+        AccountAccess accounts,
+        Entrance entrance,
+        Database database) {}
