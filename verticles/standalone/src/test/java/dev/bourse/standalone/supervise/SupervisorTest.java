@@ -48,7 +48,7 @@ class SupervisorTest {
 
         ProcessHandle.of(before).orElseThrow().destroyForcibly();
 
-        lines.await("data-1 ended by signal 9, restarting in 10 ms, recent failures: 1");
+        lines.await("data-1 ended by signal 9, restarting in 1 ms, recent failures: 1");
         lines.awaitAnother("data-1 is up after ");
         assertThat(pid("data-1")).isNotEqualTo(before);
         assertThat(finished).isNotDone();
@@ -65,7 +65,7 @@ class SupervisorTest {
         lines.await("data-1 does not respond to health checks, killing it");
         answering = true;
 
-        lines.await("data-1 ended by signal 9, restarting in 10 ms");
+        lines.await("data-1 ended by signal 9, restarting in 1 ms");
         lines.awaitAnother("data-1 is up after ");
         assertThat(pid("data-1")).isNotEqualTo(before);
     }
@@ -113,7 +113,7 @@ class SupervisorTest {
         Supervisor started = new Supervisor(
                 ClusterPlan.of(counts, Map.of(), -1, -1, -1),
                 processes(),
-                new RestartPolicy.Limits(10, 20, deaths, 60_000),
+                new RestartPolicy.Limits(1, 1, deaths, 60_000),
                 new Random(1),
                 events(),
                 management -> CompletableFuture.completedFuture(answering),
