@@ -2646,6 +2646,35 @@ paths:
                   sequence: {type: integer, description: Sequence of the last change that the report includes}
                   time: {type: integer, description: 'Time of that change, microseconds since 1970 UTC'}
         default: {$ref: '#/components/responses/Refused'}
+  /v1/reports/customers:
+    x-group: reporting
+    get:
+      operationId: customerReport
+      x-roles: [trader, operator, auditor]
+      summary: List what the customers of firms have bought and sold
+      description: >-
+        Roles: trader, operator, auditor. Traders see only their own accounts. A row without an account has the sums of the
+        listed accounts of its firm.
+      parameters:
+        - {$ref: '#/components/parameters/ReportSymbol'}
+        - {$ref: '#/components/parameters/ReportStart'}
+        - {$ref: '#/components/parameters/ReportEnd'}
+        - {$ref: '#/components/parameters/ReportAccount'}
+        - {$ref: '#/components/parameters/ReportFormat'}
+      responses:
+        '200':
+          description: One row for each account and asset
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [rows, sequence, time]
+                additionalProperties: false
+                properties:
+                  rows: {type: array, items: {$ref: '#/components/schemas/CustomerTurnover'}}
+                  sequence: {type: integer, description: Sequence of the last change that the report includes}
+                  time: {type: integer, description: 'Time of that change, microseconds since 1970 UTC'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/reports/execution:
     x-group: reporting
     get:
@@ -2845,7 +2874,7 @@ components:
     FirmAccount: {name: account, in: query, schema: {type: integer, minimum: 1, maximum: 4194303}, description: An account of your firm. You can omit it if you have only one}
     Firm: {name: firm, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Number of the firm}
     Member: {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the member}
-    ReportAccount: {name: account, in: query, schema: {type: integer, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
+    ReportAccount: {name: account, in: query, schema: {type: integer, minimum: 0, maximum: 4194303}, description: Number of an account or a firm. Traders can omit it}
     ReportSymbol: {name: symbol, in: query, schema: {type: string, minLength: 1, maxLength: 16}, description: Only this instrument}
     ReportStart: {name: startTime, in: query, schema: {type: integer, format: int64, minimum: 0}, description: Start in microseconds since 1970 UTC}
     ReportEnd: {name: endTime, in: query, schema: {type: integer, format: int64, minimum: 0}, description: 'End in microseconds since 1970 UTC, exclusive'}
@@ -4847,7 +4876,7 @@ components:
     ReportedTrade:
       type: object
       additionalProperties: false
-      required: [time, sequence, account, symbol, side, price, quantity, value, fee, asset, liquidity, orderId, match]
+      required: [time, sequence, account, symbol, side, price, quantity, value, fee, asset, liquidity, match]
       properties:
         time: {type: integer, description: Microseconds since 1970 UTC}
         sequence: {type: integer, description: Sequence of the execution}
@@ -4857,10 +4886,10 @@ components:
         price: {$ref: '#/components/schemas/Decimal'}
         quantity: {$ref: '#/components/schemas/Decimal'}
         value: {$ref: '#/components/schemas/Decimal', description: Without fee}
-        fee: {$ref: '#/components/schemas/Decimal'}
+        fee: {$ref: '#/components/schemas/AnalysisDecimal', description: Negative for trades that were allocated away}
         asset: {type: string, description: Asset of value and fee}
-        liquidity: {type: string, enum: [maker, taker, auction], description: A maker order was in the book before}
-        orderId: {type: string}
+        liquidity: {type: string, enum: [maker, taker, auction, allocation, allocated-away], description: A maker order was in the book before}
+        orderId: {type: string, description: Missing for an allocation}
         match: {type: string, description: Number of the match. The executions of both orders have it}
     RealisedGain:
       type: object
@@ -4875,6 +4904,18 @@ components:
         cost: {$ref: '#/components/schemas/Decimal', description: Price of the purchase with its fee}
         proceeds: {$ref: '#/components/schemas/Decimal', description: Price of the sale without its fee}
         gain: {$ref: '#/components/schemas/Decimal', description: 'proceeds minus cost, negative for a loss'}
+    CustomerTurnover:
+      type: object
+      additionalProperties: false
+      required: [firm, asset, bought, sold, fees]
+      properties:
+        firm: {type: integer}
+        account: {type: integer, description: Missing in the sums of a firm}
+        name: {type: string, description: Name of the account}
+        asset: {type: string, description: Asset of the amounts}
+        bought: {$ref: '#/components/schemas/AnalysisDecimal'}
+        sold: {$ref: '#/components/schemas/AnalysisDecimal'}
+        fees: {$ref: '#/components/schemas/AnalysisDecimal'}
     SettlementAmount:
       type: object
       additionalProperties: false

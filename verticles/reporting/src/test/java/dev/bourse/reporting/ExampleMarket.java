@@ -1,17 +1,22 @@
 package dev.bourse.reporting;
 
+import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.message.TransferKey;
+import dev.bourse.exchange.protocol.AllocationState;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.Side;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The market of the examples in {@code docs/reports.md}: the stock ACME, traded in cents, with a fee of 10 basis points
- * for takers. Accounts 1 and 2 trade on Monday, 5 January 2026, and accounts 3 and 4 on Tuesday.
+ * for takers. Accounts 1 and 2 trade on Monday, 5 January 2026, and accounts 3 and 4 on Tuesday. Two firms follow on
+ * Wednesday.
  */
 final class ExampleMarket {
     private static final int USD = 1;
@@ -30,6 +35,7 @@ final class ExampleMarket {
         market.open();
         market.monday();
         market.tuesday();
+        market.broker();
         return market;
     }
 
@@ -79,6 +85,31 @@ final class ExampleMarket {
         order(4, Side.SELL, 1, 100_00);
         now += 10_000_000;
         apply(writer.cancelAllOfAccount(0, 4));
+    }
+
+    /** A block account buys 30 shares from account 4. It allocates 20 to Ada, who sells 10, and gives 10 up to Cleo. */
+    private void broker() {
+        int north = Accounts.FIRST_OF_FIRMS;
+        int desk = north + 1;
+        int ada = north + 2;
+        int south = north + 3;
+        int cleo = north + 4;
+        now = micros("2026-01-07T14:40:00Z");
+        apply(writer.firms().setFirm(0, "North", 2));
+        apply(writer.firms().openAccount(0, north, "Desk", true));
+        apply(writer.firms().openAccount(0, north, "Ada", false));
+        apply(writer.firms().setFirm(0, "South", 1));
+        apply(writer.firms().openAccount(0, south, "Cleo", false));
+        List.of(desk, ada, cleo).forEach(account -> apply(writer.deposit(0, account, USD, 500_000, "cash")));
+        order(4, Side.SELL, 10, 100_00);
+        order(4, Side.SELL, 20, 101_00);
+        order(desk, Side.BUY, 30, 101_00);
+        apply(writer.firms().allocate(0, desk, "ada", STOCK, Side.BUY, 20, ada));
+        apply(writer.firms().allocate(0, desk, "cleo", STOCK, Side.BUY, 10, south));
+        apply(writer.firms()
+                .endGiveUp(0, new TransferKey(desk, exchange.size(), "cleo"), AllocationState.BOOKED, cleo));
+        order(4, Side.BUY, 10, 102_00);
+        order(ada, Side.SELL, 10, 102_00);
     }
 
     private void order(int account, Side side, long quantity, long price) {

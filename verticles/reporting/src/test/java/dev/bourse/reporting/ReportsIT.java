@@ -36,6 +36,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -86,7 +87,9 @@ class ReportsIT {
         server = EmbeddedPostgres.at(folder, FreePorts.tcp()).start();
         // The gateway says that each trader has account 1.
         gateway = TestNode.await(CLIENT.createHttpServer()
-                .requestHandler(request -> request.response().end("{\"account\":1}"))
+                .requestHandler(request -> request.response()
+                        .setStatusCode(request.getParam("account", "1").equals("1") ? 200 : 403)
+                        .end("{\"account\":1,\"detail\":\"The own account is 1\"}"))
                 .listen(0, "127.0.0.1"));
         Settings settings =
                 Settings.of(Map.of("reporting.port", "0", "database.url", server.url(), "calendar", "us-equities"));
@@ -154,10 +157,17 @@ class ReportsIT {
         }
         assertThat(Files.readString(page)).isEqualTo(current);
         assertThat(formats)
-                .containsExactlyInAnyOrderElementsOf(
-                        Stream.of("trades", "orders", "tax", "settlement", "execution", "compliance", "reconciliation")
-                                .flatMap(report -> Stream.of(report + " csv", report + " json"))
-                                .toList());
+                .containsExactlyInAnyOrderElementsOf(Stream.of(
+                                "trades",
+                                "orders",
+                                "tax",
+                                "settlement",
+                                "customers",
+                                "execution",
+                                "compliance",
+                                "reconciliation")
+                        .flatMap(report -> Stream.of(report + " csv", report + " json"))
+                        .toList());
     }
 
     @Test
@@ -171,7 +181,7 @@ class ReportsIT {
             next = Optional.ofNullable(page.json().getString("next")).map(key -> "&before=" + key);
         }
         assertThat(sequences)
-                .hasSize(12)
+                .hasSize(22)
                 .doesNotHaveDuplicates()
                 .isSortedAccordingTo((one, other) -> Long.compare(other, one));
     }
@@ -221,8 +231,25 @@ class ReportsIT {
     void reconciliation() {
         Answer equal = get("reconciliation", token(Role.AUDITOR));
         assertThat(equal.rows()).isEmpty();
-        assertThat(equal.json().getInteger("compared")).isEqualTo(9);
-        assertThat(get("reconciliation?all=true", token(Role.AUDITOR)).rows()).hasSize(9);
+        assertThat(equal.json().getInteger("compared")).isEqualTo(14);
+        assertThat(get("reconciliation?all=true", token(Role.AUDITOR)).rows()).hasSize(15);
+    }
+
+    @Test
+    @DisplayName("allocated trades count for the customers in tax and settlement, and no longer for the block account")
+    void allocations() {
+        assertThat(columns("tax?account=2000002", "cost", "proceeds")).containsExactly("1007.67 1018.98");
+        assertThat(columns("tax?account=2000001")).isEmpty();
+        assertThat(get("tax?account=2000000", token(Role.AUDITOR)).status).isEqualTo(422);
+        assertThat(columns("settlement?date=2026-01-07&account=2000000", "account", "amount"))
+                .containsExactly("2000002 10", "2000002 -996.36");
+        assertThat(columns("trades?account=2000003", "account", "price", "fee", "liquidity"))
+                .containsExactly("2000004 100.667 1.01 allocation");
+    }
+
+    private static Stream<String> columns(String report, String... names) {
+        return get(report, token(Role.AUDITOR)).rows().stream()
+                .map(row -> Stream.of(names).map(((JsonObject) row)::getString).collect(Collectors.joining(" ")));
     }
 
     @Test
@@ -234,8 +261,7 @@ class ReportsIT {
                 .allSatisfy(row ->
                         assertThat(((JsonObject) row).getInteger("account")).isEqualTo(1));
         assertThat(get("trades?account=1", trader).rows()).hasSize(3);
-        assertThat(get("trades?account=2", trader).json().getString("detail"))
-                .isEqualTo("A trader can only read the own account, which is 1");
+        assertThat(get("trades?account=2", trader).json().getString("detail")).isEqualTo("The own account is 1");
         assertThat(get("tax", trader).rows()).hasSize(2);
     }
 

@@ -1,7 +1,9 @@
 package dev.bourse.reporting.model;
 
+import dev.bourse.exchange.protocol.AllocatedDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.exchange.protocol.FirmJoinedDecoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
 import dev.bourse.exchange.protocol.Liquidity;
@@ -33,8 +35,6 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
     /** Version of the snapshots, of which there are none. */
     public static final int LAYOUT = 1;
 
-    private static final int EXCHANGE = 0;
-
     final Int2ObjectHashMap<TradedInstrument> instruments = new Int2ObjectHashMap<>();
     final Long2ObjectHashMap<ReportedOrder> orders = new Long2ObjectHashMap<>();
     final StoredState stored;
@@ -45,12 +45,9 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
     private final OutputDecoder decoder = new OutputDecoder(this);
     private final EnumWords words = new EnumWords();
     private final LastOutputHash last = new LastOutputHash();
+    private final ExecutionRows executions = new ExecutionRows(this);
     /** Whether the next output is the last one in the database, which is compared. */
     private boolean compares;
-    /** The first side of a match, whose second side is the next execution. */
-    private long openMatch;
-
-    private int openMatchAccount;
 
     /** Continues after the last output in the database. */
     public ReportingModel(StoredState stored) {
@@ -80,7 +77,7 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
 
     /** Whether the batch has outputs, and no match of which only one side is in it. */
     public boolean hasBatch() {
-        return number > batch.before() && openMatch == 0;
+        return number > batch.before() && executions.isComplete();
     }
 
     /** The number of rows in the current batch. */
@@ -235,14 +232,27 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
         ReportedOrder order = changed(event.orderId());
         order.filled += event.quantity();
         order.value = Math.addExact(order.value, event.value());
-        addExecution(event, order.buy);
-        settle(event, order.buy);
+        executions.add(event, order.buy);
         if (event.liquidity() == Liquidity.MAKER || (event.liquidity() == Liquidity.AUCTION && !order.buy)) {
             batch.trade(order.instrument, event.price(), event.quantity());
         }
         if (event.remaining() == 0) {
             end(order, "filled");
         }
+    }
+
+    @Override
+    public void onAllocated(AllocatedDecoder event) {
+        executions.add(event);
+    }
+
+    @Override
+    public void onFirmJoined(FirmJoinedDecoder event) {
+        batch.firmAccounts()
+                .put(event.accountId())
+                .put(event.firmId())
+                .put(event.name())
+                .put(event.block() == Flag.YES);
     }
 
     void end(ReportedOrder order, String reason) {
@@ -257,38 +267,6 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
             throw new IllegalStateException("output " + number + " names instrument " + id + ", which is unknown");
         }
         return found;
-    }
-
-    /** The two sides of a match follow each other. Each row has the account of the other one. */
-    private void addExecution(ExecutedDecoder event, boolean buy) {
-        boolean second = openMatch == event.matchId();
-        if (second) {
-            batch.setCounterparty(event.accountId());
-        }
-        batch.row(batch.executions())
-                .put(event.matchId())
-                .put(event.orderId())
-                .put(event.accountId())
-                .put(second ? openMatchAccount : 0)
-                .put(event.instrumentId())
-                .put(buy)
-                .put(words.of(event.liquidity()))
-                .put(event.price())
-                .put(event.quantity())
-                .put(event.value())
-                .put(event.fee());
-        openMatch = second ? 0 : event.matchId();
-        openMatchAccount = event.accountId();
-    }
-
-    private void settle(ExecutedDecoder event, boolean buy) {
-        TradedInstrument instrument = instrument(event.instrumentId());
-        long base = Math.multiplyExact(event.quantity(), instrument.lotBaseUnits());
-        batch.own(event.accountId(), instrument.base(), buy ? base : -base);
-        batch.own(event.accountId(), instrument.quote(), (buy ? -event.value() : event.value()) - event.fee());
-        if (event.fee() != 0) {
-            batch.own(EXCHANGE, instrument.quote(), event.fee());
-        }
     }
 
     private ReportedOrder changed(long id) {

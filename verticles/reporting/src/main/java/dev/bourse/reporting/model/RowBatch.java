@@ -20,6 +20,7 @@ public final class RowBatch {
     private final Rows assets = new Rows(Integer.class, String.class, Integer.class);
     private final Rows instruments =
             new Rows(Integer.class, String.class, Integer.class, Integer.class, Long.class, Long.class);
+    private final Rows firmAccounts = new Rows(Integer.class, Integer.class, String.class, Boolean.class);
     private final Rows executions = new Rows(
             Long.class,
             Long.class,
@@ -97,7 +98,7 @@ public final class RowBatch {
 
     /** The number of changed orders and new executions. */
     public int size() {
-        return accepted.size() + orders.size() + executions.size() + transfers.size();
+        return accepted.size() + orders.size() + executions.size() + transfers.size() + firmAccounts.size();
     }
 
     /** The days of all rows, in days since 1970 UTC. */
@@ -113,6 +114,11 @@ public final class RowBatch {
     /** New instruments. */
     public Rows instruments() {
         return instruments;
+    }
+
+    /** New accounts of firms. */
+    public Rows firmAccounts() {
+        return firmAccounts;
     }
 
     /** New executions. */

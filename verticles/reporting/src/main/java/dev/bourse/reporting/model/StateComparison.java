@@ -62,6 +62,11 @@ final class StateComparison implements ExchangeStateVisitor {
     }
 
     @Override
+    public void firmAccount(int account, int firm, String name, boolean block) {
+        model.batch.firmAccounts().put(account).put(firm).put(name).put(block);
+    }
+
+    @Override
     public void balance(int account, int asset, long available, long held) {
         balances.put(account).put(asset).put(available + held);
     }

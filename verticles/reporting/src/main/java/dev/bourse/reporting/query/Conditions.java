@@ -1,5 +1,6 @@
 package dev.bourse.reporting.query;
 
+import dev.bourse.exchange.account.Accounts;
 import io.vertx.sqlclient.Tuple;
 
 /** The conditions of a query and their parameters. Only the filters that are given become conditions. */
@@ -30,7 +31,7 @@ final class Conditions {
      */
     static Conditions of(Filter filter, String time, String number) {
         Conditions conditions = new Conditions();
-        filter.account().ifPresent(account -> conditions.and("account = ?", account));
+        filter.account().ifPresent(conditions::account);
         filter.instrument().ifPresent(instrument -> conditions.and("instrument = ?", instrument));
         if (filter.start() > 0) {
             conditions.and(time + " >= " + filter.start());
@@ -43,6 +44,16 @@ final class Conditions {
                 .ifPresent(key -> conditions.and(time + " <= " + key.time() + " AND (" + time + ", " + number + ") < ("
                         + key.time() + ", " + key.number() + ")"));
         return conditions;
+    }
+
+    /** Restricts rows to an account, or to all accounts of the firm with this number. */
+    void account(int number) {
+        if (number < Accounts.FIRST_OF_FIRMS) {
+            and("account = ?", number);
+        } else {
+            and("account IN (SELECT f.account FROM reporting.firm_accounts f WHERE " + number
+                    + " IN (f.account, f.firm))");
+        }
     }
 
     String sql() {

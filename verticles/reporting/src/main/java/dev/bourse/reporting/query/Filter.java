@@ -6,7 +6,7 @@ import java.util.OptionalInt;
 /**
  * The rows that a report has.
  *
- * @param account only this account
+ * @param account only this account, or the accounts of this firm
  * @param instrument only this instrument, by number
  * @param start first time, in microseconds
  * @param end end of the time, exclusive, or {@link #NO_END}

@@ -1,13 +1,14 @@
 package dev.bourse.reporting.query;
 
-/** The SQL of the reports. docs/reports.md explains the rules. */
+/** The SQL of the reports. docs/reports.md explains the rules. Executions without an order are allocations. */
 final class Queries {
     /** Takes the conditions and the limit. */
     static final String TRADES = """
         SELECT e.time, e.output AS sequence, e.account, i.symbol, CASE WHEN e.buy THEN 'buy' ELSE 'sell' END AS side,
-          (e.price * i.tick_size)::text AS price, (e.quantity * i.lot_size)::text AS quantity,
+          CASE WHEN e.order_id = 0 THEN trim_scale(round(e.value * q.unit / (e.quantity * i.lot_size), 8))
+            ELSE e.price * i.tick_size END::text AS price, (e.quantity * i.lot_size)::text AS quantity,
           (e.value * q.unit)::text AS value, (e.fee * q.unit)::text AS fee, q.symbol AS asset, e.liquidity,
-          e.order_id::text AS "orderId", e.match::text AS match
+          nullif(e.order_id, 0)::text AS "orderId", e.match::text AS match
         FROM (SELECT * FROM reporting.executions%s ORDER BY time DESC, output DESC LIMIT %d) e
         JOIN reporting.instruments i ON i.id = e.instrument
         JOIN reporting.assets q ON q.id = i.quote
@@ -54,11 +55,26 @@ final class Queries {
         ORDER BY l.account, a.symbol\
         """;
 
+    /** Takes the conditions. A row without an account has the sums of a firm. Block accounts count what is left. */
+    static final String CUSTOMERS = """
+        SELECT f.firm, f.account, f.name, q.symbol AS asset,
+          (coalesce(sum(e.value * r.sign) FILTER (WHERE e.buy = (r.sign > 0)), 0) * q.unit)::text AS bought,
+          (coalesce(sum(e.value * r.sign) FILTER (WHERE e.buy <> (r.sign > 0)), 0) * q.unit)::text AS sold,
+          (sum(e.fee) * q.unit)::text AS fees
+        FROM (SELECT * FROM reporting.executions%s) e
+        JOIN reporting.firm_accounts f ON f.account = e.account
+        JOIN reporting.instruments i ON i.id = e.instrument
+        JOIN reporting.assets q ON q.id = i.quote
+        CROSS JOIN LATERAL (SELECT CASE WHEN e.liquidity = 'allocated-away' THEN -1 ELSE 1 END AS sign) r
+        GROUP BY f.firm, q.symbol, q.unit, ROLLUP ((f.account, f.name))
+        ORDER BY f.firm, f.account NULLS FIRST, q.symbol\
+        """;
+
     /** Takes the limit. Its parameters are start, end and name of the check. */
     static final String COMPLIANCE = """
         WITH volume AS (
           SELECT instrument, sum(quantity) / 2 AS traded FROM reporting.executions
-          WHERE time >= $1 AND time < $2 GROUP BY instrument
+          WHERE time >= $1 AND time < $2 AND order_id <> 0 GROUP BY instrument
         ), large AS (
           SELECT 'large-order' AS name, o.created AS time, o.account, NULL::int AS counterparty, o.instrument,
             1::bigint AS orders, o.quantity::numeric AS quantity, o.quantity / v.traded AS ratio
@@ -68,7 +84,8 @@ final class Queries {
           SELECT 'wash-trade', b.time, b.account, b.counterparty, b.instrument, 2::bigint, b.quantity::numeric,
             NULL::numeric
           FROM reporting.executions b
-          WHERE $3 IN ('all', 'wash-trade') AND b.time >= $1 AND b.time < $2 AND b.buy AND (
+          WHERE $3 IN ('all', 'wash-trade') AND b.time >= $1 AND b.time < $2 AND b.buy
+            AND b.order_id <> 0 AND (
             b.account = b.counterparty OR EXISTS (
               SELECT FROM reporting.executions s
               WHERE s.account = b.account AND s.counterparty = b.counterparty AND s.instrument = b.instrument
@@ -84,6 +101,7 @@ final class Queries {
           HAVING count(*) >= 5 AND count(DISTINCT o.price) >= 3 AND EXISTS (
             SELECT FROM reporting.executions e
             WHERE e.account = o.account AND e.instrument = o.instrument AND e.buy <> o.buy
+              AND e.order_id <> 0
               AND e.time >= o.minute * 60000000 AND e.time < (o.minute + 1) * 60000000)
         ), cancels AS (
           SELECT 'cancel-ratio', min(o.created), o.account, NULL::int, o.instrument, count(*), sum(o.quantity),
@@ -102,12 +120,16 @@ final class Queries {
         ORDER BY f.time DESC, f.name, f.account LIMIT %d\
         """;
 
-    /** The purchases, sales and transfers of an account until a time, oldest first. */
+    /**
+     * The purchases, sales and transfers of an account until a time, oldest first. The trades of a block account are
+     * not its own.
+     */
     static final String MOVEMENTS = """
         SELECT e.time, e.output, e.instrument, CASE WHEN e.buy THEN 'buy' ELSE 'sell' END AS kind,
           e.quantity * i.lot_base_units AS quantity, CASE WHEN e.buy THEN e.value + e.fee ELSE e.value - e.fee END
         FROM reporting.executions e JOIN reporting.instruments i ON i.id = e.instrument
         WHERE e.account = $1 AND e.time < $2
+          AND NOT EXISTS (SELECT FROM reporting.firm_accounts WHERE account = $1 AND block)
         UNION ALL
         SELECT t.time, t.output, i.id, CASE WHEN t.amount > 0 THEN 'buy' ELSE 'withdraw' END, abs(t.amount), 0
         FROM reporting.transfers t JOIN reporting.instruments i ON i.base = t.asset

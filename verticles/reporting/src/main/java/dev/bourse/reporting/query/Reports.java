@@ -83,6 +83,22 @@ public final class Reports {
                 .map(Table::of);
     }
 
+    /** What each account of a firm has bought, sold and paid in fees, and the sums of these accounts. */
+    public Future<Table> customers(Filter filter) {
+        Conditions conditions = Conditions.of(filter, "time", "output");
+        return limited(Queries.CUSTOMERS.formatted(conditions.sql()), conditions.values());
+    }
+
+    /** Fails if the number is that of a firm. */
+    public Future<Void> requireAccount(int number) {
+        return database.preparedQuery("SELECT 1 FROM reporting.firm_accounts WHERE firm = $1 LIMIT 1")
+                .execute(Tuple.of(number))
+                .compose(rows -> rows.size() == 0
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(
+                                Problem.of(ErrorCode.ACCOUNT_IS_FIRM).field("account")));
+    }
+
     /** Findings of one check, or of all if the name is {@code all}. */
     public Future<Table> compliance(String check, Filter filter) {
         return limited(Queries.COMPLIANCE.formatted(filter.limit()), Tuple.of(filter.start(), filter.end(), check));
@@ -94,7 +110,7 @@ public final class Reports {
         Conditions conditions = new Conditions()
                 .and("time >= ? AND time < ?", micros(day.start()), micros(day.end()))
                 .and("kind IN ('trade', 'fee')");
-        account.ifPresent(only -> conditions.and("account = ?", only));
+        account.ifPresent(conditions::account);
         String due = SettlementDate.of(date, calendar).toString();
         return limited(Queries.SETTLEMENT.formatted(date, due, conditions.sql()), conditions.values());
     }

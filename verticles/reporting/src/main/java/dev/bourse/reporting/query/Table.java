@@ -6,6 +6,7 @@ import io.vertx.sqlclient.RowSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -15,6 +16,8 @@ import java.util.stream.Collectors;
  * @param rows one object for each row. A column without a value is missing
  */
 public record Table(List<String> columns, List<JsonObject> rows) {
+    private static final Pattern FORMULA = Pattern.compile(" *([=+@]|-(?![0-9.]+$))");
+
     /** Keeps copies of the lists. */
     public Table {
         columns = List.copyOf(columns);
@@ -49,7 +52,9 @@ public record Table(List<String> columns, List<JsonObject> rows) {
     }
 
     private static String cell(Object value) {
-        String text = Objects.toString(value, "");
+        String given = Objects.toString(value, "");
+        // Firms choose the names of their accounts, which a spreadsheet must not run as formulas.
+        String text = FORMULA.matcher(given).lookingAt() ? "'" + given : given;
         return text.matches("[^\",\r\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
     }
 }

@@ -12,17 +12,19 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /** Finds the account of a trader. */
 @FunctionalInterface
 public interface AccountSource {
     /**
-     * Returns the number of the caller's account.
+     * Returns the number of an account or a firm. Fails if the caller may not read it.
      *
      * @param authorization the header of the caller's request, with a valid access token
+     * @param wanted the number that the caller named, empty for the own account or firm
      */
-    Future<Integer> account(String authorization);
+    Future<Integer> account(String authorization, OptionalInt wanted);
 
     /**
      * Asks the gateway, which knows the accounts of all users.
@@ -33,14 +35,15 @@ public interface AccountSource {
         int timeoutMillis = 2_000;
         HttpClientAgent http = vertx.createHttpClient(
                 new HttpClientOptions().setTrustAll(true).setVerifyHost(false).setConnectTimeout(timeoutMillis));
-        return authorization -> {
+        return (authorization, wanted) -> {
+            String query = wanted.isPresent() ? "?account=" + wanted.getAsInt() : "";
             Optional<Origin> origin = gateway.get();
             if (origin.isEmpty()) {
                 return Future.failedFuture(Problem.of(ErrorCode.SESSIONS_UNKNOWN));
             }
             return http.request(new RequestOptions()
                             .setMethod(HttpMethod.GET)
-                            .setAbsoluteURI(origin.get().text() + "/v1/account")
+                            .setAbsoluteURI(origin.get().text() + "/v1/account" + query)
                             .setTimeout(timeoutMillis)
                             .putHeader(HttpHeaders.AUTHORIZATION, authorization))
                     .compose(request -> request.send())
@@ -55,8 +58,14 @@ public interface AccountSource {
         if (status == 200) {
             return answer.getInteger("account");
         }
-        throw status == 409
-                ? Problem.of(ErrorCode.NO_ACCOUNT)
-                : Problem.of(ErrorCode.UNAVAILABLE, "The gateway does not say which account the user has");
+        throw switch (status) {
+            case 400 ->
+                Problem.of(ErrorCode.MISSING_PARAMETER, answer.getString("detail"))
+                        .field("account");
+            case 403 ->
+                Problem.of(ErrorCode.NOT_ALLOWED, answer.getString("detail")).field("account");
+            case 409 -> Problem.of(ErrorCode.NO_ACCOUNT);
+            default -> Problem.of(ErrorCode.UNAVAILABLE, "The gateway does not say which account the user has");
+        };
     }
 }

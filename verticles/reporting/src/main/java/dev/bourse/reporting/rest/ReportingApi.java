@@ -30,8 +30,8 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves {@code /v1/reports} by the OpenAPI contract. Traders see their own account, operators and auditors see all.
- * Runs on one event loop.
+ * Serves {@code /v1/reports} by the OpenAPI contract. Traders see the accounts that the gateway allows them, operators
+ * and auditors see all. Runs on one event loop.
  */
 public final class ReportingApi {
     /** The group whose calls of the contract are answered here. */
@@ -64,10 +64,10 @@ public final class ReportingApi {
         this.clock = clock;
     }
 
-    /** Answers a request after the caller's account is known. It is empty for operators and auditors. */
+    /** Answers a request for an account or a firm that the caller may read, or for all accounts. */
     @FunctionalInterface
     private interface Report {
-        Future<Reply> answer(ApiRequest request, OptionalInt own);
+        Future<Reply> answer(ApiRequest request, OptionalInt account);
     }
 
     /** Creates the router of all operations. Fails if the contract cannot be read. */
@@ -76,6 +76,7 @@ public final class ReportingApi {
             Operations operations = new Operations(contract)
                     .put("tradeHistory", forAll(this::trades))
                     .put("orderHistory", forAll(this::orders))
+                    .put("customerReport", forAll(this::customers))
                     .put("taxReport", forAll(this::tax))
                     .put("settlementReport", forAll(this::settlement))
                     .put("bestExecutionReport", forAll(this::bestExecution))
@@ -116,45 +117,55 @@ public final class ReportingApi {
     private Operations.Handler forAll(Report report) {
         return request -> {
             String authorization = String.valueOf(request.authorization());
+            OptionalInt wanted =
+                    request.text("account").stream().mapToInt(Integer::parseInt).findFirst();
             return token(authorization).role() == Role.TRADER
-                    ? accounts.account(authorization).compose(own -> report.answer(request, OptionalInt.of(own)))
-                    : report.answer(request, OptionalInt.empty());
+                    ? accounts.account(authorization, wanted)
+                            .compose(allowed -> report.answer(request, OptionalInt.of(allowed)))
+                    : report.answer(request, wanted);
         };
     }
 
-    private Future<Reply> trades(ApiRequest request, OptionalInt own) {
-        return filter(request, own, 0, PAGE)
+    private Future<Reply> trades(ApiRequest request, OptionalInt account) {
+        return filter(request, account, 0, PAGE)
                 .compose(filter -> reports.trades(filter).compose(table -> page(request, table, filter, "sequence")));
     }
 
-    private Future<Reply> orders(ApiRequest request, OptionalInt own) {
-        return filter(request, own, 0, PAGE)
+    private Future<Reply> orders(ApiRequest request, OptionalInt account) {
+        return filter(request, account, 0, PAGE)
                 .compose(filter -> reports.orders(filter).compose(table -> page(request, table, filter, "orderId")));
     }
 
-    private Future<Reply> bestExecution(ApiRequest request, OptionalInt own) {
-        return filter(request, own, 0, PAGE)
+    private Future<Reply> bestExecution(ApiRequest request, OptionalInt account) {
+        return filter(request, account, 0, PAGE)
                 .compose(filter ->
                         reports.bestExecution(filter).compose(table -> page(request, table, filter, "orderId")));
     }
 
-    private Future<Reply> tax(ApiRequest request, OptionalInt own) {
-        int account = account(request, own)
-                .orElseThrow(() -> Problem.of(ErrorCode.MISSING_PARAMETER, "taxReport needs the parameter account")
-                        .field("account"));
-        return filter(request, own, 0, MAX_ROWS)
-                .compose(filter -> new TaxReport(reports).of(account, filter))
+    private Future<Reply> customers(ApiRequest request, OptionalInt account) {
+        return filter(request, account, 0, MAX_ROWS)
+                .compose(reports::customers)
                 .compose(table -> reply(request, table, new JsonObject()));
     }
 
-    private Future<Reply> compliance(ApiRequest request, OptionalInt own) {
+    private Future<Reply> tax(ApiRequest request, OptionalInt account) {
+        int number = account.orElseThrow(
+                () -> Problem.of(ErrorCode.MISSING_PARAMETER, "taxReport needs the parameter account")
+                        .field("account"));
+        return reports.requireAccount(number)
+                .compose(single -> filter(request, account, 0, MAX_ROWS))
+                .compose(filter -> new TaxReport(reports).of(number, filter))
+                .compose(table -> reply(request, table, new JsonObject()));
+    }
+
+    private Future<Reply> compliance(ApiRequest request, OptionalInt account) {
         return reports.position()
-                .compose(position -> filter(request, own, Math.max(0, position.time() - DAY_MICROS), PAGE))
+                .compose(position -> filter(request, account, Math.max(0, position.time() - DAY_MICROS), PAGE))
                 .compose(filter -> reports.compliance(request.text("check").orElse("all"), filter))
                 .compose(table -> reply(request, table, new JsonObject()));
     }
 
-    private Future<Reply> settlement(ApiRequest request, OptionalInt own) {
+    private Future<Reply> settlement(ApiRequest request, OptionalInt account) {
         LocalDate date;
         try {
             date = LocalDate.parse(request.required("date"));
@@ -163,11 +174,10 @@ public final class ReportingApi {
                     .field("date")
                     .allowed("a date such as 2026-03-02");
         }
-        return reports.settlement(date, account(request, own))
-                .compose(table -> reply(request, table, new JsonObject()));
+        return reports.settlement(date, account).compose(table -> reply(request, table, new JsonObject()));
     }
 
-    private Future<Reply> reconcile(ApiRequest request, OptionalInt own) {
+    private Future<Reply> reconcile(ApiRequest request, OptionalInt account) {
         boolean all = request.text("all").orElse("false").equals("true");
         return reconciliation
                 .compare(all, MAX_ROWS)
@@ -183,8 +193,8 @@ public final class ReportingApi {
      * @param start the start if the request has none
      * @param limit the maximum number of rows if the request has none
      */
-    private Future<Filter> filter(ApiRequest request, OptionalInt own, long start, int limit) {
-        OptionalInt account = account(request, own);
+    private Future<Filter> filter(ApiRequest request, OptionalInt account, long start, int limit) {
+
         Optional<Filter.Key> before = request.text("before").map(Filter.Key::parse);
         Future<OptionalInt> instrument = request.text("symbol")
                 .map(symbol -> reports.instrument(symbol).map(OptionalInt::of))
@@ -196,16 +206,6 @@ public final class ReportingApi {
                 Math.min(request.whole("endTime", Filter.NO_END), Filter.NO_END),
                 before,
                 request.number("limit", limit)));
-    }
-
-    private static OptionalInt account(ApiRequest request, OptionalInt own) {
-        Optional<Integer> wanted = request.text("account").map(Integer::valueOf);
-        if (own.isPresent() && wanted.isPresent() && wanted.get() != own.getAsInt()) {
-            throw Problem.of(
-                            ErrorCode.NOT_ALLOWED, "A trader can only read the own account, which is " + own.getAsInt())
-                    .field("account");
-        }
-        return own.isPresent() || wanted.isEmpty() ? own : OptionalInt.of(wanted.get());
     }
 
     /** Adds the key of the next page, if the page is full. */

@@ -29,6 +29,12 @@ final class Statements {
         ON CONFLICT (id) DO NOTHING\
         """;
 
+    static final String ADD_FIRM_ACCOUNTS = """
+        INSERT INTO reporting.firm_accounts
+        SELECT unnest($1::int[]), unnest($2::int[]), unnest($3::text[]), unnest($4::boolean[])
+        ON CONFLICT (account) DO NOTHING\
+        """;
+
     static final String ADD_ORDERS = """
         INSERT INTO reporting.orders
         SELECT unnest($1::bigint[]), unnest($2::bigint[]), unnest($3::int[]), unnest($4::int[]),

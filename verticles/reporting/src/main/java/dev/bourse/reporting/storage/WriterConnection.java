@@ -111,6 +111,7 @@ final class WriterConnection {
                         : Future.failedFuture("another process has written outputs after " + batch.before())));
         add(sent, Statements.ADD_ASSETS, batch.assets());
         add(sent, Statements.ADD_INSTRUMENTS, batch.instruments());
+        add(sent, Statements.ADD_FIRM_ACCOUNTS, batch.firmAccounts());
         batch.statedBalances().ifPresent(balances -> {
             Tuple stated = Tuple.wrap(balances.arrays()).addLong(batch.time()).addLong(batch.before() + 1);
             sent.add(connection.preparedQuery(Statements.ADJUST_BALANCES).execute(stated));

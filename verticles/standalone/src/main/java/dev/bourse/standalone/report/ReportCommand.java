@@ -12,7 +12,7 @@ import java.util.Objects;
 /** {@code ./bourse report}: prints a report of the exchange. */
 public final class ReportCommand {
     private static final List<String> NAMES =
-            List.of("trades", "orders", "tax", "settlement", "execution", "compliance", "reconciliation");
+            List.of("trades", "orders", "tax", "settlement", "customers", "execution", "compliance", "reconciliation");
 
     private static final List<String> USAGE = List.of(
             "usage: ./bourse report NAME [--format=json] [--KEY=VALUE ...]",
@@ -22,6 +22,7 @@ public final class ReportCommand {
             "  orders          orders, newest first: the same options as trades",
             "  tax             realised gains: --account, --symbol, --startTime, --endTime",
             "  settlement      net amounts of a trading day: --date=2026-03-02, --account",
+            "  customers       turnover and fees by customer and firm: --account, --symbol, --startTime, --endTime",
             "  execution       prices compared with the market: the same options as trades",
             "  compliance      trading that an auditor should look at: --check, --startTime, --endTime, --limit",
             "  reconciliation  differences between exchange, ledger and reports: --all=true",
