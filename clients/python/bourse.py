@@ -173,21 +173,21 @@ class Bourse:
         commands = [{"place": _order(**each["place"])} if "place" in each else each for each in commands]
         return self.call("POST", "/v1/orders/batch", {"commands": commands})["results"]
 
-    def cancel_after(self, seconds):
+    def cancel_after(self, seconds, account=None):
         """The dead man's switch: cancels all orders unless it is called again in time. 0 turns it off."""
-        return self.call("POST", "/v1/orders/cancel-after", {"seconds": seconds}, repeatable=True)
+        return self.call("POST", "/v1/orders/cancel-after", {"seconds": seconds}, repeatable=True, account=account)
 
-    def cancel(self, order):
+    def cancel(self, order, account=None):
         """Cancels an order by its id."""
-        return self.call("DELETE", f"/v1/order/{urllib.parse.quote(str(order), safe=':')}")
+        return self.call("DELETE", f"/v1/order/{urllib.parse.quote(str(order), safe=':')}", account=account)
 
     def orders(self, **query):
         """A page of open orders by id, the oldest first. `query` are the parameters of GET /v1/orders."""
         return self.call("GET", "/v1/orders", **query)["orders"]
 
-    def positions(self):
+    def positions(self, account=None):
         """What the account traded and has open, by instrument."""
-        return self.call("GET", "/v1/positions")
+        return self.call("GET", "/v1/positions", account=account)
 
     def latency(self, seconds=10):
         """The latency of each hop of an order and of a tick in the last 1, 10 or 60 seconds, by the hop's name."""
@@ -217,6 +217,25 @@ class Bourse:
                             yield message
             except (OSError, http.client.HTTPException):
                 wait.sleep()
+
+    # --- firms ------------------------------------------------------------------------------------
+
+    def accounts(self, **query):
+        """All accounts of the firm that the user can read. Pass a number as `account` to the methods above."""
+        found, after = [], None
+        while True:
+            page = self.call("GET", "/v1/accounts", after=after, limit=1000, **query)
+            found += page["accounts"]
+            after = page.get("next")
+            if after is None:
+                return found
+
+    def allocate(self, account, symbol, side, quantities):
+        """Allocates trades of a block account, and returns the results. `quantities` is {receiver: quantity}."""
+        parts = [{"receiver": receiver, "quantity": quantity, "reference": secrets.token_hex(16)}
+                 for receiver, quantity in quantities.items()]
+        body = {"account": account, "symbol": symbol, "side": side, "allocations": parts}
+        return self.call("POST", "/v1/allocations", body, repeatable=True)["results"]
 
     # --- any call ---------------------------------------------------------------------------------
 

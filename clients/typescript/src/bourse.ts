@@ -2,6 +2,7 @@ import { channelAt } from './channel.ts';
 import { Chat } from './chat.ts';
 import { systemClock, type Clock } from './clock.ts';
 import { EventStream, type EventStreamListener } from './event-stream.ts';
+import { Firm } from './firm.ts';
 import { followBooks, followEvents, followTrades } from './loops.ts';
 import { MarketStream, type MarketStreamListener } from './market-stream.ts';
 import type { BatchCommand, BatchResult, OrderPreview } from './order-types.ts';
@@ -28,6 +29,7 @@ import type {
 export type { ChatMessage, ChatRoom } from './chat.ts';
 export { BACKOFF, pauseBefore, systemClock, type Clock } from './clock.ts';
 export type { EventStream, EventStreamListener } from './event-stream.ts';
+export type * from './firm.ts';
 export { LiveBook } from './live-book.ts';
 export type { MarketStream, MarketStreamListener, Wanted } from './market-stream.ts';
 export type * from './order-types.ts';
@@ -70,6 +72,7 @@ export class Bourse {
   /** Signs users in and out, for pages. */
   readonly session: Session;
   readonly chat: Chat = new Chat(this);
+  readonly firm: Firm = new Firm(this);
   readonly preferences: Preferences = new Preferences(this);
   /** Processes, latency and queues. */
   readonly system: System = new System(this);
@@ -220,6 +223,7 @@ export class Bourse {
     const url = this.urlOf('/v1/stream');
     const access = {
       login: async () => (await this.signatureOf('GET', url, '')) ?? { token: await this.session.token() },
+      account: () => this.firm.account,
       rejected: (token: string | undefined) => this.session.rejected(token),
     };
     return new EventStream(channelAt(url), this.clock, access, listener);
@@ -230,7 +234,7 @@ export class Bourse {
   /** Makes any call of the API and returns its answer. Throws a Problem if it fails. */
   async call<T = any>(method: string, path: string, body?: unknown, options: CallOptions = {}): Promise<T> {
     const text = textOf(body);
-    const url = this.urlOf(path);
+    const url = this.firm.address(this.urlOf(path));
     const { epoch } = this.session;
     const end = this.clock.now() + (this.options.timeout ?? 30) * 1_000;
     const retry = new Retry(method, options.repeatable ?? method === 'GET', end);

@@ -13,6 +13,8 @@ export type LoginFields = Readonly<Partial<Record<'token' | keyof Signature, str
 /** Signs in on a WebSocket. */
 export interface Access {
   login(): Promise<LoginFields>;
+  /** The one account of a firm that a new stream follows. */
+  account?(): number | undefined;
   /** The server rejected a token. Returns false if there can be no other one. */
   rejected(token: string | undefined): boolean;
 }
@@ -41,6 +43,7 @@ export class EventStream {
   private readonly listener: EventStreamListener;
   private readonly channel: ReconnectingChannel;
   private token: string | undefined;
+  private chosen: { readonly account?: number } = {};
   private isLive = false;
   /** Whether the server expects signs of life, because orders depend on this connection. */
   private mustPing = false;
@@ -68,6 +71,8 @@ export class EventStream {
   }
 
   start(): void {
+    const account = this.access.account?.();
+    this.chosen = account === undefined ? {} : { account };
     this.sequence = undefined;
     this.channel.start();
   }
@@ -81,7 +86,11 @@ export class EventStream {
   async placeUntilDisconnect(order: NewOrder): Promise<OrderAnswer> {
     await this.request({ type: 'cancel-on-disconnect' });
     this.mustPing = true;
-    return (await this.request({ type: 'call', call: 'placeOrder', body: order })) as unknown as OrderAnswer;
+    return (await this.request({
+      type: 'call',
+      call: 'placeOrder',
+      body: { ...this.chosen, ...order },
+    })) as unknown as OrderAnswer;
   }
 
   private async request(message: object): Promise<Message> {
@@ -183,7 +192,12 @@ export class EventStream {
       if (isCurrent()) {
         this.sequence = after;
         this.channel.resetTimeout();
-        this.channel.send({ type: 'subscribe', id: 'subscribe', ...(after === undefined ? {} : { after }) });
+        this.channel.send({
+          type: 'subscribe',
+          id: 'subscribe',
+          ...this.chosen,
+          ...(after === undefined ? {} : { after }),
+        });
       }
     } catch (error) {
       if (isCurrent()) {

@@ -38,6 +38,8 @@ export interface MarketInstrument extends Instrument {
 
 /** Fields of a new order. docs/orders.md explains them. */
 export interface NewOrder {
+  /** An account of the user's firm. */
+  readonly account?: number;
   readonly symbol: string;
   readonly side: Side;
   readonly quantity?: string | number;
@@ -67,6 +69,8 @@ export interface OrderOptions {
 
 /** An order. */
 export interface Order extends OrderOptions {
+  /** Only for accounts of firms. */
+  readonly account?: number;
   readonly id: string;
   /** Absent if the order has none. */
   readonly clientOrderId?: string;
@@ -118,6 +122,8 @@ export interface Balance {
 
 export interface Account {
   readonly account: number;
+  /** Only for accounts of firms. */
+  readonly name?: string;
   readonly verification: string;
   readonly killed: boolean;
   readonly balances: readonly Balance[];
@@ -141,6 +147,8 @@ export interface Transfer {
 }
 
 interface OfOrder {
+  /** Only for accounts of firms. */
+  readonly account?: number;
   readonly sequence: number;
   readonly time: number;
   readonly orderId: string;

@@ -33,7 +33,7 @@ function content(): TemplateResult {
     case 'out':
       return html`${session.hasEnded ? html`<span class="badge account-ended">Session ended</span>` : nothing}${signInButtons(true)}`;
     case 'in':
-      return html`${totals()}<button
+      return html`${totals()}${chooser()}<button
           type="button"
           class="button ghost"
           data-testid="trade-user"
@@ -43,6 +43,16 @@ function content(): TemplateResult {
           ${session.user}${icon('down')}
         </button>`;
   }
+}
+
+function chooser(): unknown {
+  const open = async (): Promise<void> => (await import('./account-chooser.ts')).openAccountChooser();
+  return (
+    account.firm &&
+    html`<button type="button" class="button" title="Choose an account" aria-haspopup="dialog" @click=${open}>
+      <span class="account-name">${account.details?.name ?? 'Account'}</span>${icon('down')}
+    </button>`
+  );
 }
 
 /** The header has room for the first currency. The positions show all. */

@@ -52,6 +52,9 @@ function notice({ purpose }: AccountView): unknown {
     return html`<p>Sign in to ${purpose}.</p>
       <div class="actions">${signInButtons()}</div>`;
   }
+  if (account.state === 'no-account' && account.firm !== undefined) {
+    return html`<p>Ask your firm for an account to ${purpose}.</p>`;
+  }
   if (account.state === 'no-account') {
     return html`<p>Open an account to ${purpose}.</p>
       ${registrationButton('Open an account')}`;

@@ -8,13 +8,14 @@ import {
   type Clock,
   type EventStream,
   type Execution,
+  type FirmAccounts,
   type Instrument,
   type Order,
   type Portfolio,
   type Position,
   type PositionTotal,
 } from '../../../clients/typescript/src/bourse.ts';
-import { Emitter } from '../kit/value.ts';
+import { Emitter, type Value } from '../kit/value.ts';
 import { Blotter, MOST_EXECUTIONS, MOST_ORDERS } from './blotter.ts';
 import type { SessionStore } from './session-store.ts';
 import { Store } from './store.ts';
@@ -37,6 +38,8 @@ interface ExecutionPage {
 export class AccountStore extends Store {
   state: AccountState = 'out';
   details: Account | undefined;
+  /** The user's firm and role in it. */
+  firm: FirmAccounts | undefined;
   /** Whether the last refresh of balances and positions has failed. */
   isStale = false;
   /** Each event, with its order as it was before. */
@@ -47,11 +50,13 @@ export class AccountStore extends Store {
   private portfolio: Portfolio | undefined;
   private instruments = new Map<string, Instrument>();
   private isRefreshPlanned = false;
+  private user = '';
 
   constructor(
     private readonly bourse: Bourse,
     private readonly session: SessionStore,
     private readonly clock: Clock,
+    private readonly lastChosen: Value<number>,
   ) {
     super();
     // Other roles have no events, but their connection shows at once that a session has ended.
@@ -66,7 +71,11 @@ export class AccountStore extends Store {
   }
 
   get canTrade(): boolean {
-    return this.details?.verification === 'verified' && !this.details.killed;
+    return this.details?.verification === 'verified' && !this.details.killed && this.hasTradingRole;
+  }
+
+  get hasTradingRole(): boolean {
+    return [undefined, 'admin', 'trader'].includes(this.firm?.role);
   }
 
   /** Open orders by id, oldest first. */
@@ -122,8 +131,19 @@ export class AccountStore extends Store {
     return this.instrument(symbol);
   }
 
+  /** Changes to another account of the user's firm. Other windows keep theirs. */
+  choose(account: number): void {
+    this.bourse.firm.account = account;
+    this.lastChosen.set(account);
+    this.session.restart();
+  }
+
   /** Deletes all data, and loads the account of the present user. */
   reload(): void {
+    if (this.user !== this.session.user) {
+      this.user = this.session.user;
+      this.firm = this.bourse.firm.account = undefined;
+    }
     this.stream.stop();
     this.blotter.clear();
     this.details = this.portfolio = undefined;
@@ -145,7 +165,28 @@ export class AccountStore extends Store {
     }
   }
 
+  /** A member of a firm starts with the account that was chosen last, or else with the first one. */
+  private async findFirm(): Promise<void> {
+    const { firm } = this.bourse;
+    const found = await firm.accounts({ limit: 1 });
+    if (found.firm === undefined) {
+      return;
+    }
+    this.firm = found;
+    const wanted = firm.account ?? this.lastChosen.value;
+    const { accounts } = await firm.accounts({ search: wanted });
+    const chosen = accounts.find(({ account }) => account === wanted) ?? found.accounts[0];
+    if (chosen === undefined) {
+      throw new Problem(409, 'no-account', 'The user has no account in the firm.');
+    }
+    if (chosen.account !== firm.account) {
+      this.choose(chosen.account);
+      throw new Problem(0, 'signed-out', 'The chosen account is loaded instead.');
+    }
+  }
+
   private async load(): Promise<number> {
+    await this.findFirm();
     await this.loadHoldings();
     const [{ executions, sequence }] = await Promise.all([this.newestExecutions(), this.loadInstruments()]);
     // The orders are loaded last. They then include at least all events up to the sequence.

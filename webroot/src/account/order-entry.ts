@@ -248,7 +248,7 @@ export class OrderEntry {
 
   /** Equal for equal orders of the same user. */
   private keyOf(order: NewOrder): string {
-    return JSON.stringify([this.bourse.session.user, order]);
+    return JSON.stringify([this.bourse.session.user, this.account.details?.account, order]);
   }
 
   private async instrument(symbol: string): Promise<Instrument> {

@@ -47,6 +47,12 @@ export class SessionStore extends Store {
     await ended;
   }
 
+  /** Drops all calls in flight and resets the panels, as for a new user. */
+  restart(): void {
+    this.session.epoch++;
+    this.changed();
+  }
+
   /** The server no longer accepts the session. */
   ended(): void {
     this.enter('out', true);

@@ -6,7 +6,7 @@ import { decimalText } from '../market/scaled.ts';
 import { server } from '../rest.ts';
 import { AccountStore } from './account-store.ts';
 import { askTrader } from './confirmation.ts';
-import { OrderEntry } from './order-entry.ts';
+import { OrderEntry, type Question } from './order-entry.ts';
 import { describeEnd } from './order-text.ts';
 import { SessionStore } from './session-store.ts';
 import { poll } from '../kit/schedule.ts';
@@ -17,11 +17,17 @@ const REFRESH_EVERY = 2_000;
 
 const bourse: Bourse = new Bourse(undefined, { timeout: TIMEOUT, cookie: true, ended: () => session.ended() });
 const session = new SessionStore(bourse.session, stored('user', ''), systemClock);
-const account = new AccountStore(bourse, session, systemClock);
-const orders = new OrderEntry(bourse, account, { ask: askTrader, notify: toast, marketPrice });
+const account = new AccountStore(bourse, session, systemClock, stored('firm-account', 0));
+const orders = new OrderEntry(bourse, account, { ask, notify: toast, marketPrice });
 
 /** The page's one client, session, account and order entry. */
 export const trading = { bourse, session, account, orders };
+
+/** A member of a firm sees in each question whose account it concerns. */
+function ask(question: Question): Promise<boolean> {
+  const name = account.details?.name;
+  return askTrader(name === undefined ? question : { ...question, title: `${question.title} for ${name}` });
+}
 
 /** The last price of an instrument that a panel shows, or in which the account has orders or a position. */
 export function marketPrice(symbol: string): string | undefined {

@@ -23,7 +23,10 @@ export interface View {
 /** Builds the content of a panel for each user with one of the roles. Nothing of it stays for the next user. */
 export function showTo(panel: Panel, roles: readonly Role[], build: (view: View) => Node | void): void {
   const visitor = new Value('');
-  session.watch(() => visitor.set(`${session.state} ${session.user} ${session.role}`), panel.closed);
+  session.watch(
+    () => visitor.set(`${session.state} ${session.user} ${session.role} ${trading.bourse.firm.account}`),
+    panel.closed,
+  );
   const show = (_: string, until: AbortSignal): void => {
     const isAllowed = session.state === 'in' && roles.some((role) => role === session.role);
     panel.root.replaceChildren();

@@ -23,7 +23,7 @@ export function mount(panel: Panel): void {
       numberColumn('Value', (fill) => fill.value),
       numberColumn('Fee', (fill) => fill.fee),
       { title: 'Liquidity', text: (fill) => fill.liquidity },
-      { title: 'Order', text: (fill) => fill.orderId },
+      { title: 'Order', text: (fill) => fill.orderId ?? '' },
     ],
   });
   trading.session.watch(() => history.reset(), panel.closed);

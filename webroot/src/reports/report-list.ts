@@ -98,9 +98,29 @@ const OWN: Readonly<Record<string, Report>> = {
   },
 };
 
+/** The reports for members of firms. */
+export const OF_FIRMS: Readonly<Record<string, Report>> = {
+  ...OWN,
+  customers: {
+    title: 'Customers',
+    fields: ['account', 'symbol', 'period'],
+    columns: [
+      ['firm', 'Firm', 'word'],
+      ACCOUNT,
+      ['name', 'Name', 'word'],
+      ['bought', 'Bought', 'number'],
+      ['sold', 'Sold', 'number'],
+      ['fees', 'Fees', 'number'],
+      ['asset', 'Asset', 'word'],
+    ],
+    hasLimit: false,
+    none: 'No trades of customers.',
+  },
+};
+
 /** The reports for operators and auditors. */
 const ALL: Readonly<Record<string, Report>> = {
-  ...OWN,
+  ...OF_FIRMS,
   compliance: {
     title: 'Compliance',
     fields: ['period'],

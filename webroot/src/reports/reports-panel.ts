@@ -11,7 +11,16 @@ import { icon, segments } from '../kit/controls.ts';
 import { saveFile } from '../kit/download.ts';
 import { Value } from '../kit/value.ts';
 import type { Panel } from '../workspace/panel.ts';
-import { queryOf, reportsFor, textOf, type Field, type Filter, type Report, type Row } from './report-list.ts';
+import {
+  OF_FIRMS,
+  queryOf,
+  reportsFor,
+  textOf,
+  type Field,
+  type Filter,
+  type Report,
+  type Row,
+} from './report-list.ts';
 
 const PAGE = 200;
 const MOST_ROWS_OF_A_FILE = 10_000;
@@ -27,10 +36,11 @@ const INPUTS: readonly (readonly [Field, name: keyof Filter, label: string, type
 /** The reports that the user's role can read, with a filter and a file for spreadsheets. */
 export function mount(panel: Panel): void {
   showTo(panel, USERS, (view) => {
-    const reports = reportsFor(trading.session.role === 'trader');
+    const account = String(trading.bourse.firm.account ?? '');
+    const reports = account ? new Map(Object.entries(OF_FIRMS)) : reportsFor(trading.session.role === 'trader');
     const options = [...reports].map(([value, { title }]) => ({ value, label: title }));
     const chosen = new Value('trades');
-    const filter = new Value<Filter>({ account: '', symbol: '', from: '', to: '', date: formatDate(Date.now()) });
+    const filter = new Value<Filter>({ account, symbol: '', from: '', to: '', date: formatDate(Date.now()) });
     const tabs = (): unknown =>
       segments({ label: 'Report', options, value: chosen.value, change: (name) => chosen.set(name) });
     showChosen(view, chosen, tabs, (name, part) => tableOf(part, name, reports.get(name) as Report, filter));
@@ -39,6 +49,7 @@ export function mount(panel: Panel): void {
 
 function tableOf(view: View, name: string, report: Report, filter: Value<Filter>): HTMLElement {
   const query = (limit: number): Query => ({
+    ...(trading.account.firm?.firm && { account: trading.account.firm.firm }),
     ...queryOf(report.fields, filter.value),
     ...(report.hasLimit && { limit }),
   });

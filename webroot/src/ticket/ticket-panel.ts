@@ -212,6 +212,9 @@ class Ticket {
     if (account.canTrade) {
       return this.symbol === '' ? 'Select an instrument.' : `${this.symbol} is not traded on the exchange.`;
     }
+    if (!account.hasTradingRole) {
+      return `The role ${account.firm?.role} cannot trade.`;
+    }
     return account.details?.killed
       ? 'An operator has blocked this account.'
       : html`<p>You can trade when your account is verified. It is ${account.details?.verification}.</p>

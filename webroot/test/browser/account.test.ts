@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { describe, it } from 'node:test';
 import type { Locator } from 'playwright-core';
-import { expect, newStock, newTrader, open, violations } from './harness/index.ts';
+import { expect, newBroker, newStock, newTrader, open, violations } from './harness/index.ts';
 
 async function csvOf(panel: Locator): Promise<string> {
   const [download] = await Promise.all([
@@ -49,6 +49,27 @@ describe('the panels of the account', () => {
     await orders.getByRole('radio', { name: 'Open' }).press('ArrowRight');
     await expect(rows).toContainText(['cancelled', 'cancelled']);
     expect(await csvOf(orders)).toContain(`${stock.symbol},buy,limit,5,0,98.50,,GTC,,cancelled,requested,${id}`);
+  });
+
+  it('show and change only the account that a broker has chosen', async () => {
+    const [stock, user] = await Promise.all([newStock(), newBroker('Ada', 'Ben')]);
+    const [ada, ben] = user.accounts as [number, number];
+    await user.api.buy(stock.symbol, 5, { price: '98.00', account: ada });
+    const { page } = await open({ path: '?panels=orders', user });
+    const rows = page.locator('[data-panel=orders] tbody tr:not(.gone)');
+    await expect(rows).toHaveText([/98\.00/]);
+
+    await page.getByTitle('Choose an account').click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Ben' }).click();
+    await expect(page.getByTitle('Choose an account')).toHaveText('Ben');
+    await user.api.buy(stock.symbol, 5, { price: '96.00', account: ada });
+    await user.api.buy(stock.symbol, 5, { price: '97.00', account: ben });
+    await expect(rows).toHaveText([/97\.00/]);
+
+    await page.getByRole('button', { name: 'Cancel all' }).click();
+    await page.getByRole('dialog', { name: 'Cancel all orders for Ben' }).getByTestId('confirm-send').click();
+    await expect(page.locator('[data-panel=orders]')).toContainText('No open orders.');
+    expect((await user.api.orders()).map(({ account }) => account)).toEqual([ada, ada]);
   });
 
   it('show fills and exact profit from before the page was opened, and take transfers', async () => {

@@ -5,4 +5,14 @@ export { clipped, violations } from './inspection.ts';
 export type { Network } from './network.ts';
 export { signIn } from './sign-in.ts';
 export { newStock, type Stock } from './stock.ts';
-export { newApplicant, newTrader, newUser, operator, SERVER, unique, type Trader, type User } from './system.ts';
+export {
+  newApplicant,
+  newBroker,
+  newTrader,
+  newUser,
+  operator,
+  SERVER,
+  unique,
+  type Trader,
+  type User,
+} from './system.ts';

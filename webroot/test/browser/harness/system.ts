@@ -57,6 +57,17 @@ export async function newTrader(dollars = '100000.00'): Promise<Trader> {
   return trader;
 }
 
+/** Creates a firm whose customers have money. Returns its administrator with the numbers of their accounts. */
+export async function newBroker(...customers: string[]): Promise<User & { readonly accounts: number[] }> {
+  const user = userOf(unique('broker-'), PASSWORD);
+  const { firm } = await operate('PUT', '/v1/firms', { name: user.name, maxAccounts: customers.length });
+  await operate('POST', `/v1/firms/${firm}/members`, { user: user.name, password: user.password, role: 'admin' });
+  await operate('POST', `/v1/firms/${firm}/accounts`, { accounts: customers.map((name) => ({ name })) });
+  const accounts = (await user.api.firm.accounts()).accounts.map(({ account }) => account);
+  await Promise.all(accounts.map((account) => deposit({ ...user, account }, 'USD', 10_000)));
+  return { ...user, accounts };
+}
+
 export async function deposit({ account }: Trader, asset: string, amount: string | number): Promise<void> {
   await operate('POST', '/v1/deposit', { account, asset, amount, reference: unique('deposit ') });
 }
