@@ -35,7 +35,12 @@ public final class WideSum {
 
     /** Adds a value. */
     public void add(long value) {
-        addWords(value >> 63, value);
+        long sum = low + value;
+        if ((low | sum) >= 0) {
+            low = sum;
+        } else {
+            addWords(value >> 63, value);
+        }
     }
 
     /** Adds {@code carries * 2^64 + value}. See {@link #overflow}. */
@@ -51,14 +56,23 @@ public final class WideSum {
 
     /** Adds the product of two values. */
     public void addProduct(long left, long right) {
-        addWords(Math.multiplyHigh(left, right), left * right);
+        if (left == (int) left && right == (int) right) {
+            add(left * right);
+        } else {
+            addWords(Math.multiplyHigh(left, right), left * right);
+        }
     }
 
     private void addWords(long upper, long lower) {
         low += lower;
-        long added = upper + (Long.compareUnsigned(low, lower) < 0 ? 1 : 0);
+        long added = upper + below(low, lower);
         overflows += overflow(high, added);
         high += added;
+    }
+
+    /** 1 if the left number is the smaller one without signs, otherwise 0. Needs no branch. */
+    private static long below(long left, long right) {
+        return ((~left & right) | ((~left | right) & (left - right))) >>> 63;
     }
 
     /** Whether {@link #longValue} is the whole sum. */
@@ -100,12 +114,17 @@ public final class WideSum {
     }
 
     /**
-     * Moves the sum by {@code floor((left * right - sum) * weight / 2^32)}. All numbers on the way must fit 128 bits.
+     * Moves the sum by {@code floor((left * right - sum) * weight / 2^32)}. The weight is 0 to 2^32. All numbers on the
+     * way must fit 128 bits.
      */
     public void approach(long left, long right, long weight) {
         long target = left * right;
         long distanceLow = target - low;
-        long distanceHigh = Math.multiplyHigh(left, right) - high - (Long.compareUnsigned(target, low) < 0 ? 1 : 0);
+        if ((high | Math.multiplyHigh(left, right)) == 0 && (low | target) >= 0) {
+            low += (Math.multiplyHigh(distanceLow, weight) << Integer.SIZE) | ((distanceLow * weight) >>> Integer.SIZE);
+            return;
+        }
+        long distanceHigh = Math.multiplyHigh(left, right) - high - below(target, low);
         long upper = distanceHigh * weight + Math.unsignedMultiplyHigh(distanceLow, weight);
         addWords(upper >> Integer.SIZE, (upper << Integer.SIZE) | ((distanceLow * weight) >>> Integer.SIZE));
     }
@@ -125,9 +144,12 @@ public final class WideSum {
      * @param factor 1 to {@link #FINE}
      */
     public long average(long divisor, long factor) {
-        if ((overflows | high) == 0 && low >= 0 && low <= NARROW) {
-            return halfEven(low * factor / divisor, low * factor, divisor);
-        }
+        return (overflows | high) == 0 && low >= 0 && low <= NARROW
+                ? halfEven(low * factor / divisor, low * factor, divisor)
+                : wideAverage(divisor, factor);
+    }
+
+    private long wideAverage(long divisor, long factor) {
         long upper = high >= 0 ? high : (low == 0 ? -high : ~high);
         long lower = high >= 0 ? low : -low;
         long scaledUpper = upper * factor + Math.unsignedMultiplyHigh(lower, factor);
@@ -157,8 +179,8 @@ public final class WideSum {
     /** Rounds a quotient half even. The low 64 bits of the dividend are enough to compute the remainder. */
     private static long halfEven(long quotient, long dividendLow, long divisor) {
         long rest = dividendLow - quotient * divisor;
-        long missing = divisor - rest;
-        return rest > missing || (rest == missing && (quotient & 1) == 1) ? quotient + 1 : quotient;
+        // Without a branch, which the processor would guess wrong half of the time.
+        return quotient + ((divisor - rest - rest - (quotient & 1)) >>> 63);
     }
 
     /**
@@ -182,8 +204,7 @@ public final class WideSum {
         long squareLow = sum * sum;
         long scaledLow = low * count;
         long scaledHigh = high * count + Math.unsignedMultiplyHigh(low, count);
-        long varianceHigh =
-                scaledHigh - Math.multiplyHigh(sum, sum) - (Long.compareUnsigned(scaledLow, squareLow) < 0 ? 1 : 0);
+        long varianceHigh = scaledHigh - Math.multiplyHigh(sum, sum) - below(scaledLow, squareLow);
         return varianceHigh * 0x1p64 + unsigned(scaledLow - squareLow);
     }
 

@@ -61,10 +61,10 @@ final class ExponentialAverage {
         if (fine != WideSum.FINE || !value.fitsLong()) {
             return value.average(UNITS, fine);
         }
-        // The same result without a division, which is slow.
+        // The same result without a division or a branch, which are slow.
         long floor = value.longValue() >> EXTRA_BITS;
         long rest = value.longValue() & 31;
-        return rest > 16 || (rest == 16 && (floor & 1) == 1) ? floor + 1 : floor;
+        return floor + ((rest + 15 + (floor & 1)) >> EXTRA_BITS);
     }
 
     void write(StateBytesWriter out) {

@@ -25,7 +25,7 @@ final class Lookback {
     /** Adds the newest tick of the ring, if there is one. Called before the next tick is appended. */
     void advance(TickRing ticks) {
         if (ticks.size() > 0) {
-            enter(ticks, ticks.next() - 1);
+            enter(ticks, ticks.next() - 1, ticks.newestPrice());
         }
     }
 
@@ -38,22 +38,21 @@ final class Lookback {
         lows.clear();
         int newest = ticks.next() - 1;
         for (int position = newest - Math.clamp(ticks.size() - 1L, 0, length); position != newest; position++) {
-            enter(ticks, position);
+            enter(ticks, position, ticks.price(position));
         }
     }
 
-    private void enter(TickRing ticks, int position) {
+    private void enter(TickRing ticks, int position, long price) {
         if (count == length) {
             int leaving = position - length;
             long leavingPrice = ticks.price(leaving);
             sum.add(-leavingPrice);
             squares.addProduct(-leavingPrice, leavingPrice);
-            highs.leave(leaving);
-            lows.leave(leaving);
+            highs.leave(ticks, leaving);
+            lows.leave(ticks, leaving);
         } else {
             count++;
         }
-        long price = ticks.price(position);
         sum.add(price);
         squares.addProduct(price, price);
         highs.enter(ticks, position, price);
@@ -61,13 +60,13 @@ final class Lookback {
     }
 
     /** Writes the columns of {@link LookbackField}. */
-    void write(TickRing ticks, long fine, long[] record, int at) {
+    void write(long fine, long[] record, int at) {
         if (count < length) {
             Arrays.fill(record, at, at + LookbackField.COUNT, StateField.ABSENT);
             return;
         }
-        record[at] = ticks.price(highs.head());
-        record[at + 1] = ticks.price(lows.head());
+        record[at] = highs.extreme;
+        record[at + 1] = lows.extreme;
         record[at + 2] = sum.average(length, fine);
         record[at + 3] = squares.deviation(sum, length, fine);
     }
@@ -80,6 +79,11 @@ final class Lookback {
         private int first;
         private int next;
 
+        /** The prices of the oldest and of the newest candidate. Most ticks need no others. */
+        private long extreme;
+
+        private long newest;
+
         Candidates(boolean highest) {
             this.highest = highest;
         }
@@ -89,20 +93,25 @@ final class Lookback {
             next = 0;
         }
 
-        int head() {
-            return positions[first & mask];
-        }
-
-        void leave(int position) {
-            if (positions[first & mask] == position) {
-                first++;
+        void leave(TickRing ticks, int position) {
+            if (positions[first & mask] == position && ++first != next) {
+                extreme = ticks.price(positions[first & mask]);
             }
         }
 
         void enter(TickRing ticks, int position, long price) {
-            while (next != first && beaten(ticks.price(positions[(next - 1) & mask]), price)) {
+            if (next == first || beaten(extreme, price)) {
+                next = first;
+                extreme = price;
+            } else if (price == newest) {
                 next--;
+            } else {
+                while (beaten(newest, price)) {
+                    next--;
+                    newest = ticks.price(positions[(next - 1) & mask]);
+                }
             }
+            newest = price;
             if (next - first > mask) {
                 grow();
             }

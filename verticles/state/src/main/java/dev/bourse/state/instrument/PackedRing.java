@@ -22,7 +22,7 @@ final class PackedRing {
     private static final int FIRST_ROWS = 4;
 
     private final int columns;
-    private byte[] bytes = new byte[0];
+    private byte[] bytes = new byte[Long.BYTES];
     /** The base of each column. */
     private long base0;
 
@@ -156,23 +156,18 @@ final class PackedRing {
     }
 
     private static boolean fits(long distance, int width) {
-        return switch (width) {
-            case 0 -> distance == 0;
-            case 1 -> distance == (byte) distance;
-            case 2 -> distance == (short) distance;
-            case 4 -> distance == (int) distance;
-            default -> true;
-        };
+        return distance == lowBytes(distance, width);
     }
 
+    /** Reads a whole word, since a branch on the width is slower. The array has room for that after its last row. */
     private static long distance(byte[] bytes, int at, int width) {
-        return switch (width) {
-            case 0 -> 0;
-            case 1 -> bytes[at];
-            case 2 -> (short) SHORTS.get(bytes, at);
-            case 4 -> (int) INTS.get(bytes, at);
-            default -> (long) LONGS.get(bytes, at);
-        };
+        return lowBytes((long) LONGS.get(bytes, at), width);
+    }
+
+    /** The signed number in the lowest bytes of a word. */
+    private static long lowBytes(long word, int width) {
+        int unused = Long.SIZE - width * Byte.SIZE;
+        return (word << unused >> unused) & (-width >> 31);
     }
 
     private void put(int at, int width, long distance) {
@@ -255,7 +250,7 @@ final class PackedRing {
             offsets |= stride << (column * Byte.SIZE);
             stride += width(newWidths, column);
         }
-        bytes = new byte[rows * stride];
+        bytes = new byte[rows * stride + Long.BYTES];
         for (int position = first; position != next; position++) {
             int row = (position & formerMask) * formerStride;
             for (int column = 0; column < columns; column++) {

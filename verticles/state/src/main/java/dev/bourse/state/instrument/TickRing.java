@@ -30,6 +30,13 @@ final class TickRing {
     private long newestDropped = -1;
     private boolean droppedIsExact = true;
 
+    /** A copy of the newest tick, which each record needs. Unpacking it is slower. */
+    private long newestTime = -1;
+
+    private long newestPrice;
+    private long newestSize;
+    private int newestFlags;
+
     TickRing(int capacity) {
         this.capacity = capacity;
     }
@@ -70,7 +77,19 @@ final class TickRing {
 
     /** The time of the newest tick, -1 if there is none. */
     long newestTime() {
-        return size() == 0 ? -1 : time(next() - 1);
+        return newestTime;
+    }
+
+    long newestPrice() {
+        return newestPrice;
+    }
+
+    long newestSize() {
+        return newestSize;
+    }
+
+    int newestFlags() {
+        return newestFlags;
     }
 
     ScaledTrade trade(int position) {
@@ -81,6 +100,7 @@ final class TickRing {
     void append(long time, long price, long tickSize, int flags) {
         open();
         put(ring.next() - 1, time, price, tickSize, flags);
+        setNewest(time, price, tickSize, flags);
     }
 
     /**
@@ -101,6 +121,7 @@ final class TickRing {
             put(later, time(later - 1), price(later - 1), tickSize(later - 1), flags(later - 1));
         }
         put(position, time, price, tickSize, flags);
+        copyNewest();
         return true;
     }
 
@@ -126,6 +147,7 @@ final class TickRing {
         int position = find(trade);
         if (position != next()) {
             ring.remove(position);
+            copyNewest();
         } else if (trade.time() >= droppedMinute && dropped.dependsOn(trade)) {
             dropped.withdraw(trade.price());
             droppedIsExact = false;
@@ -150,6 +172,7 @@ final class TickRing {
     void adjust(Ratio prices, Ratio sizes) {
         ring.multiply(PRICE, prices);
         ring.multiply(SIZE, sizes);
+        copyNewest();
         dropped.adjust(prices);
     }
 
@@ -163,6 +186,18 @@ final class TickRing {
             dropped.add(time, price, flags);
         }
         newestDropped = Math.max(newestDropped, time);
+    }
+
+    private void copyNewest() {
+        int newest = next() - 1;
+        setNewest(size() == 0 ? -1 : time(newest), price(newest), tickSize(newest), flags(newest));
+    }
+
+    private void setNewest(long time, long price, long tickSize, int flags) {
+        newestTime = time;
+        newestPrice = price;
+        newestSize = tickSize;
+        newestFlags = flags;
     }
 
     private void open() {
@@ -188,6 +223,7 @@ final class TickRing {
 
     void read(StateBytesReader in) {
         ring.read(in);
+        copyNewest();
         dropped.read(in);
         droppedMinute = in.getLong();
         newestDropped = in.getLong();

@@ -165,11 +165,10 @@ final class TradeStatistics implements KnownPrices {
      * lookbacks.
      */
     int write(long fine, long[] record, int at) {
-        int newest = ticks.next() - 1;
         boolean any = ticks.size() > 0;
-        record[at + StateField.LAST.ordinal()] = any ? ticks.price(newest) : StateField.ABSENT;
-        record[at + StateField.SIZE.ordinal()] = any ? ticks.tickSize(newest) : StateField.ABSENT;
-        record[at + StateField.LAST_SIDE.ordinal()] = any ? side(ticks.flags(newest)) : StateField.ABSENT;
+        record[at + StateField.LAST.ordinal()] = any ? ticks.newestPrice() : StateField.ABSENT;
+        record[at + StateField.SIZE.ordinal()] = any ? ticks.newestSize() : StateField.ABSENT;
+        record[at + StateField.LAST_SIDE.ordinal()] = any ? side(ticks.newestFlags()) : StateField.ABSENT;
         session.write(fine, record, at);
         for (int i = 0; i < windows.length; i++) {
             record[at + StateField.AVERAGE_1M.ordinal() + i] = windows[i].average(fine);
@@ -178,7 +177,7 @@ final class TradeStatistics implements KnownPrices {
         record[at + StateField.EXPONENTIAL_LONG.ordinal()] = longAverage.average(fine);
         int column = at + StateField.COUNT;
         for (Lookback lookback : lookbacks) {
-            lookback.write(ticks, fine, record, column);
+            lookback.write(fine, record, column);
             column += LookbackField.COUNT;
         }
         return column;
