@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Data processes follow venues that fail in many ways. The log must have each trade once, and the book must be the
- * venue's.
+ * Data processes follow venues that fail in many ways. The log must have each trade and quote once, and the book must
+ * be the venue's.
  */
 final class VenueIT {
     private final TestNode.TestCluster cluster = TestNode.cluster().with("cluster.partitions", "2");
@@ -52,10 +52,18 @@ final class VenueIT {
             tapes.forEach(tape -> assertExact(node, tape, 3_000));
 
             Eventually.equal(true, () -> node.hazelcast().getPartitionService().isClusterSafe());
-            venues.forEach(venue -> venue.play(400));
-            victim.kill();
-            venues.forEach(venue -> venue.disconnect(400));
             follow(survivor, venues);
+            venues.forEach(venue -> Eventually.equal(2, venue::subscribers));
+            venues.forEach(venue -> venue.play(200));
+            victim.kill();
+            venues.forEach(venue -> venue.play(200));
+            tapes.forEach(tape -> assertExact(node, tape, 3_400));
+            // The test cannot see when the survivor has its snapshot of Binance.
+            tapes.stream()
+                    .filter(tape -> tape.dialect() != Dialect.BINANCE)
+                    .forEach(tape -> assertQuotes(node, tape, 3_004, 3_400));
+
+            venues.forEach(venue -> venue.disconnect(400));
             tapes.forEach(tape -> assertExact(node, tape, 3_800));
             venues.forEach(venue -> venue.play(200));
             tapes.forEach(tape -> assertExact(node, tape, 4_000));
@@ -114,8 +122,9 @@ final class VenueIT {
         List<String> trades = tape.fills(messages).stream()
                 .map(fill -> fill.time() + " " + fill.buy() + " " + text(fill.price(), fill.size()))
                 .toList();
-        Eventually.equal(trades.size(), () -> loggedTrades(node, instrument).size());
-        assertThat(loggedTrades(node, instrument)).isEqualTo(trades);
+        Eventually.equal(
+                trades.size(), () -> logged(node, instrument, TickFlags.TRADE).size());
+        assertThat(logged(node, instrument, TickFlags.TRADE)).isEqualTo(trades);
 
         Tape.Change book = tape.bookAfter(messages);
         List<String> levels = Stream.of(book.bids(), book.asks())
@@ -125,20 +134,44 @@ final class VenueIT {
         Eventually.equal(levels, () -> servedLevels(node, instrument));
     }
 
-    private static List<String> loggedTrades(Node node, Instrument instrument) {
-        List<String> trades = new ArrayList<>();
+    /** The log must end with the ask of each change of the best levels in these messages. */
+    private static void assertQuotes(Node node, Tape tape, int from, int to) {
+        Instrument instrument =
+                node.instruments().universe().bySymbol(tape.dialect().symbol).orElseThrow();
+        List<String> asks = new ArrayList<>();
+        Tape.Change book = tape.bookAfter(from);
+        for (Tape.Entry entry : tape.entries().subList(from, to)) {
+            Tape.Change before = book;
+            book = book.then(Stream.ofNullable(entry.change()).toList());
+            Map.Entry<BigDecimal, BigDecimal> ask = book.asks().firstEntry();
+            if (!ask.equals(before.asks().firstEntry())
+                    || !book.bids().firstEntry().equals(before.bids().firstEntry())) {
+                asks.add(text(ask.getKey(), ask.getValue()));
+            }
+        }
+        assertThat(asks).isNotEmpty();
+        Eventually.equal(
+                asks.reversed(),
+                () -> logged(node, instrument, TickFlags.ASK).reversed().stream()
+                        .limit(asks.size())
+                        .map(tick -> tick.split(" ", 3)[2])
+                        .toList());
+    }
+
+    private static List<String> logged(Node node, Instrument instrument, int kind) {
+        List<String> ticks = new ArrayList<>();
         for (TickBatch batch : new LogReader(node).batches(node.partitions().of(instrument.id()))) {
             for (int i = 0; i < batch.size(); i++) {
                 int flags = batch.flags(i);
-                if (batch.instrument(i) == instrument.id() && TickFlags.isTrade(flags)) {
+                if (batch.instrument(i) == instrument.id() && TickFlags.kind(flags) == kind) {
                     BigDecimal price = BigDecimal.valueOf(batch.price(i), instrument.priceDecimals());
                     BigDecimal size = BigDecimal.valueOf(
                             batch.size(i), instrument.sizeDecimals() + TickFlags.extraSizeDecimals(flags));
-                    trades.add(batch.time(i) + " " + TickFlags.isBuy(flags) + " " + text(price, size));
+                    ticks.add(batch.time(i) + " " + TickFlags.isBuy(flags) + " " + text(price, size));
                 }
             }
         }
-        return trades;
+        return ticks;
     }
 
     private static List<String> servedLevels(Node node, Instrument instrument) {

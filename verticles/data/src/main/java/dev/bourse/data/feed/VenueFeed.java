@@ -20,14 +20,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The trades, quotes and books of another venue, see {@code docs/venues.md}. The owner of a partition connects to the
- * markets in it. The position has the last trade of each market, so the next owner fetches exactly the trades that are
- * not in the log.
+ * The trades, quotes and books of another venue, see {@code docs/venues.md}. Each data process connects to all markets,
+ * and passes on those of its partitions. The position has the last trade and quote of each market, so the next owner
+ * continues with exactly those that are not in the log.
  */
 final class VenueFeed implements Feed {
     /** Each market has a connection, and venues limit those of one address. */
@@ -38,8 +39,10 @@ final class VenueFeed implements Feed {
     private static final Pattern SYMBOL = Pattern.compile("[A-Z0-9][A-Z0-9./_-]{0,31}");
 
     private final Venue venue;
-    private final Map<Listing, Instrument> listed = new HashMap<>();
-    private final Map<Integer, Owned> owned = new HashMap<>();
+    private final List<VenueSession> sessions = new ArrayList<>();
+
+    /** The partitions of this process, each with the position of its previous owner. */
+    private final Map<Integer, FeedPosition> owned = new HashMap<>();
 
     /** Why a market has no instrument yet, by its symbol. */
     private final Map<String, String> failures = new ConcurrentHashMap<>();
@@ -49,9 +52,6 @@ final class VenueFeed implements Feed {
     private VenueSession.@Nullable Shared shared;
     private volatile RecordCounters counters = new RecordCounters(RejectionListener.NONE);
     private boolean stopped;
-
-    /** A partition with the position of its previous owner. */
-    private record Owned(FeedPosition after, List<VenueSession> sessions) {}
 
     VenueFeed(Venue venue) {
         this.venue = venue;
@@ -99,13 +99,10 @@ final class VenueFeed implements Feed {
 
     @Override
     public Future<Void> acquire(int partition, Optional<FeedPosition> after) {
-        owned.put(partition, new Owned(after.orElse(FeedPosition.START), new ArrayList<>()));
+        FeedPosition position = after.orElse(FeedPosition.START);
+        owned.put(partition, position);
         shared().intake().acquire(partition);
-        listed.forEach((listing, instrument) -> {
-            if (partitionOf(instrument) == partition) {
-                follow(listing, instrument);
-            }
-        });
+        sessionsOf(partition).forEach(session -> session.acquire(position));
         return Future.succeededFuture();
     }
 
@@ -113,27 +110,25 @@ final class VenueFeed implements Feed {
     public Future<FeedPosition> release(int partition) {
         FeedPosition position = position(partition);
         shared().intake().release(partition);
-        Owned released = owned.remove(partition);
-        if (released != null) {
-            released.sessions().forEach(VenueSession::close);
-        }
+        owned.remove(partition);
+        sessionsOf(partition).forEach(VenueSession::release);
         return Future.succeededFuture(position);
     }
 
     @Override
     public FeedPosition position(int partition) {
-        Owned current = owned.get(partition);
+        FeedPosition current = owned.get(partition);
         if (current == null) {
             return FeedPosition.START;
         }
-        Map<String, Long> marks = new HashMap<>(current.after().marks());
-        current.sessions().forEach(session -> marks.putAll(session.marks()));
+        Map<String, Long> marks = new HashMap<>(current.marks());
+        sessionsOf(partition).forEach(session -> marks.putAll(session.marks()));
         return new FeedPosition(marks);
     }
 
     @Override
     public void resume() {
-        owned.values().forEach(partition -> partition.sessions().forEach(VenueSession::proceed));
+        sessions.forEach(VenueSession::proceed);
     }
 
     @Override
@@ -150,6 +145,7 @@ final class VenueFeed implements Feed {
     public Future<Void> stop() {
         stopped = true;
         List.copyOf(owned.keySet()).forEach(this::release);
+        sessions.forEach(VenueSession::close);
         shared().intake().stop();
         return shared().client().close();
     }
@@ -163,7 +159,6 @@ final class VenueFeed implements Feed {
                         .addAll(List.of(listing.draft()))
                         .onSuccess(added -> {
                             failures.remove(symbol);
-                            listed.put(listing, added.getFirst());
                             follow(listing, added.getFirst());
                         }))
                 .onFailure(cause -> {
@@ -180,10 +175,16 @@ final class VenueFeed implements Feed {
     }
 
     private void follow(Listing listing, Instrument instrument) {
-        Owned partition = owned.get(partitionOf(instrument));
-        if (partition != null) {
-            partition.sessions().add(new VenueSession(shared(), listing, instrument, partition.after()));
+        if (stopped) {
+            return;
         }
+        VenueSession session = new VenueSession(shared(), listing, instrument);
+        sessions.add(session);
+        Optional.ofNullable(owned.get(partitionOf(instrument))).ifPresent(session::acquire);
+    }
+
+    private Stream<VenueSession> sessionsOf(int partition) {
+        return sessions.stream().filter(session -> partitionOf(session.instrument()) == partition);
     }
 
     private int partitionOf(Instrument instrument) {

@@ -5,9 +5,9 @@ import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.data.venue.JsonValue;
 import dev.bourse.data.venue.Listing;
+import dev.bourse.data.venue.QuoteSequence;
 import dev.bourse.data.venue.TradeSequence;
 import dev.bourse.data.venue.Venue;
-import dev.bourse.data.venue.VenueBook;
 import dev.bourse.data.venue.VenueEvent;
 import dev.bourse.data.venue.VenueMarket;
 import dev.bourse.shared.bus.Stage;
@@ -22,20 +22,18 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.MessageConsumer;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows one market of a venue while this process owns its partition. Requests what the WebSocket has missed, and
- * answers queries for the book. Runs on the context of the data verticle.
+ * Follows one market of a venue. While this process owns its partition, the session passes on ticks, requests missing
+ * trades and answers queries for the book. Otherwise it stands by, with the book and the recent trades and quotes. Runs
+ * on the context of the data verticle.
  */
 final class VenueSession implements VenueConnection.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(VenueSession.class);
@@ -48,7 +46,8 @@ final class VenueSession implements VenueConnection.Listener {
     private final VenueMarket market;
     private final VenueConnection connection;
     private final Optional<Venue.Request<VenueEvent.Levels>> snapshot;
-    private final MessageConsumer<Integer> queries;
+    private final Instrument instrument;
+    private final QuoteSequence quotes;
     private final Repair tradeRepair;
     private final Repair bookRepair;
     private final Counter reconnects;
@@ -56,15 +55,22 @@ final class VenueSession implements VenueConnection.Listener {
     private final Counter recovered;
     private final Counter missed;
 
+    /** Null while the session stands by. */
+    private @Nullable MessageConsumer<Integer> queries;
+
+    /** Counts the times that this process became the owner. */
+    private int term;
+
     /** What all markets of a feed use. */
     record Shared(Node node, Venue venue, VenueClient client, LiveIntake intake, RecordCounters counters) {}
 
-    /** Connects, and continues after a position. */
-    VenueSession(Shared feed, Listing listing, Instrument instrument, FeedPosition after) {
+    /** Connects, and stands by. */
+    VenueSession(Shared feed, Listing listing, Instrument instrument) {
         String venue = feed.venue().profile().name();
         Telemetry telemetry = feed.node().telemetry();
         this.feed = feed;
         this.listing = listing;
+        this.instrument = instrument;
         name = venue + " " + listing.symbol();
         vertx = feed.node().vertx();
         reconnects =
@@ -74,26 +80,64 @@ final class VenueSession implements VenueConnection.Listener {
         recovered = telemetry.counter(
                 "venue.trades.recovered", "Missing trades that were fetched from a venue", "venue", venue);
         missed = telemetry.counter("venue.trades.missed", "Missing trades that could not be fetched", "venue", venue);
-        trades = new TradeSequence(after.mark(listing.symbol()), after.mark(timeMark()), this::missed);
+        trades = new TradeSequence(0, 0, this::missed);
+        Counter quoteGaps = telemetry.counter(
+                "venue.quote.gaps",
+                "Times that too many quotes waited, so that the oldest were dropped",
+                "venue",
+                venue);
+        quotes = new QuoteSequence(quoteGaps::increment);
         market = new VenueMarket(
-                instrument, trades, feed.counters(), () -> feed.node().clock().millis() + LiveFeed.AHEAD_MILLIS);
+                instrument,
+                trades,
+                quotes,
+                feed.counters(),
+                () -> feed.node().clock().millis() + LiveFeed.AHEAD_MILLIS);
         snapshot = feed.venue().snapshot(listing.symbol());
         tradeRepair = new Repair();
         bookRepair = new Repair();
-        queries =
-                vertx.eventBus().consumer(Stage.venueBook(instrument.id()), query -> query.reply(books(query.body())));
         connection = new VenueConnection(vertx, feed.client(), feed.venue().subscription(listing.symbol()), this);
         connection.open();
     }
 
-    /** The id and the time of the last trade that was passed on. */
-    Map<String, Long> marks() {
-        return Map.of(listing.symbol(), trades.lastId(), timeMark(), trades.lastTime());
+    Instrument instrument() {
+        return instrument;
     }
 
-    Future<Void> close() {
+    /** Passes on the ticks after a position. */
+    void acquire(FeedPosition after) {
+        term++;
+        trades.continueAfter(after.mark(listing.symbol()), after.mark(mark("time")));
+        quotes.continueAfter(new QuoteSequence.Place(after.mark(mark("quote-time")), after.mark(mark("quote"))));
+        queries = vertx.eventBus()
+                .consumer(
+                        Stage.venueBook(instrument.id()),
+                        query -> query.reply(VenueBookJson.of(feed.venue(), market, query.body())));
+        vertx.runOnContext(acquired -> proceed());
+    }
+
+    /** Stands by. */
+    Future<Void> release() {
+        MessageConsumer<Integer> former = queries;
+        queries = null;
+        return former == null ? Future.succeededFuture() : former.unregister();
+    }
+
+    /** The last trade and the last quote that were passed on. */
+    Map<String, Long> marks() {
+        return Map.of(
+                listing.symbol(),
+                trades.lastId(),
+                mark("time"),
+                trades.lastTime(),
+                mark("quote-time"),
+                quotes.last().time(),
+                mark("quote"),
+                quotes.last().number());
+    }
+
+    void close() {
         connection.close();
-        return queries.unregister();
     }
 
     @Override
@@ -131,16 +175,28 @@ final class VenueSession implements VenueConnection.Listener {
         if (!connection.isOpen()) {
             return;
         }
-        market.drain(tick -> feed.intake().offer(tick, () -> {}) == TickIntake.Result.ACCEPTED);
-        if (trades.hasGap()) {
-            tradeRepair.run(this::fetchTrades);
+        if (isOwner()) {
+            market.drain(tick -> feed.intake().offer(tick, () -> {}) == TickIntake.Result.ACCEPTED);
+            if (trades.hasGap()) {
+                tradeRepair.run(this::fetchTrades);
+            }
         }
         if (!market.book().isValid()) {
             snapshot.ifPresent(request -> bookRepair.run(() -> fetchBook(request)));
         }
     }
 
+    private boolean isOwner() {
+        return queries != null;
+    }
+
     private void apply(VenueEvent event) {
+        if (!isOwner() && !(event instanceof VenueEvent.Levels)) {
+            if (event instanceof VenueEvent.Trade trade) {
+                trades.standBy(trade);
+            }
+            return;
+        }
         market.apply(event).ifPresent(fault -> {
             bookResets.increment();
             if (snapshot.isPresent()) {
@@ -152,11 +208,13 @@ final class VenueSession implements VenueConnection.Listener {
     }
 
     private Future<Boolean> fetchTrades() {
+        int asked = term;
         return feed.client()
                 .get(feed.venue().tradesAfter(listing.symbol(), trades.lastId(), trades.lastTime()))
                 .onFailure(failure -> trades.fillFailed())
                 .map(page -> {
-                    recovered.add(trades.fill(page));
+                    // A page for another position would look like a gap in the history.
+                    recovered.add(isOwner() && asked == term ? trades.fill(page) : 0);
                     return !trades.hasGap();
                 });
     }
@@ -175,34 +233,8 @@ final class VenueSession implements VenueConnection.Listener {
         missed.add(last - first + 1);
     }
 
-    private String timeMark() {
-        return listing.symbol() + "@time";
-    }
-
-    private JsonArray books(int depth) {
-        VenueBook book = market.book();
-        if (!book.isValid()) {
-            return JsonArray.of();
-        }
-        JsonObject document = JsonObject.of("venue", feed.venue().profile().name());
-        if (book.time() > 0) {
-            document.put("time", book.time() * 1_000);
-        }
-        List<VenueEvent.Level> bids = book.bids(depth);
-        List<VenueEvent.Level> asks = book.asks(depth);
-        UnaryOperator<VenueEvent.Level> aligned =
-                market.aligning(Stream.concat(bids.stream(), asks.stream()).toList());
-        return JsonArray.of(document.put("bids", levels(bids.stream().map(aligned)))
-                .put("asks", levels(asks.stream().map(aligned))));
-    }
-
-    private static JsonArray levels(Stream<VenueEvent.Level> levels) {
-        return new JsonArray(levels.map(level -> JsonObject.of(
-                        "price",
-                        level.price().toPlainString(),
-                        "quantity",
-                        level.size().toPlainString()))
-                .toList());
+    private String mark(String part) {
+        return listing.symbol() + "@" + part;
     }
 
     /** Sends one request at a time, with growing pauses while the answers do not help. */

@@ -1,6 +1,7 @@
 package dev.bourse.data.venue;
 
 import dev.bourse.data.venue.VenueEvent.Trade;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -23,6 +24,10 @@ public final class TradeSequence {
     /** A far lower id with a time that is so much newer means that the venue numbers its trades anew. */
     private static final long RENUMBERED_MILLIS = 60_000;
 
+    /** Older trades are requested from the history after a failover. */
+    private static final int MOST_RECENT = 2_000;
+
+    private final ArrayDeque<Trade> recent = new ArrayDeque<>();
     private final NavigableMap<Long, Trade> waiting = new TreeMap<>();
     private final GapListener gaps;
     private long lastId;
@@ -45,6 +50,25 @@ public final class TradeSequence {
         this.lastId = lastId;
         this.lastTime = lastTime;
         this.gaps = gaps;
+    }
+
+    /** Keeps a trade while another process passes them on. */
+    public void standBy(Trade trade) {
+        if (recent.size() == MOST_RECENT) {
+            recent.remove();
+        }
+        recent.add(trade);
+    }
+
+    /** Continues after the last trade that another process has passed on. */
+    public void continueAfter(long id, long time) {
+        waiting.clear();
+        lastId = id;
+        lastTime = time;
+        newestId = 0;
+        recent.stream().filter(trade -> trade.time() >= time).forEach(this::add);
+        recent.clear();
+        connected();
     }
 
     /** The id of the last trade that was passed on or given up. */

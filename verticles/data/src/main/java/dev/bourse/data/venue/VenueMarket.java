@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class VenueMarket {
     private final Instrument instrument;
     private final TradeSequence trades;
+    private final QuoteSequence quotes;
     private final RecordCounters counters;
     private final LongSupplier latest;
     private final VenueBook book = new VenueBook();
@@ -33,10 +34,16 @@ public final class VenueMarket {
     private List<Level> quotedAsk = List.of();
 
     /** @param latest the latest time that a tick may have now, in milliseconds since 1970 */
-    public VenueMarket(Instrument instrument, TradeSequence trades, RecordCounters counters, LongSupplier latest) {
+    public VenueMarket(
+            Instrument instrument,
+            TradeSequence trades,
+            QuoteSequence quotes,
+            RecordCounters counters,
+            LongSupplier latest) {
         this.latest = latest;
         this.instrument = instrument;
         this.trades = trades;
+        this.quotes = quotes;
         this.counters = counters;
     }
 
@@ -55,7 +62,11 @@ public final class VenueMarket {
             case Heartbeat heartbeat -> trades.exists(heartbeat.lastTrade());
             case Levels levels -> {
                 count(RecordVerdict.BOOK, "");
-                return book.apply(levels);
+                Optional<String> fault = book.apply(levels);
+                if (book.isValid() && !book.isCrossed() && book.time() > 0) {
+                    quote();
+                }
+                return fault;
             }
         }
         return Optional.empty();
@@ -67,12 +78,16 @@ public final class VenueMarket {
     }
 
     /**
-     * Passes on the ticks that are due. A quote never overtakes trades, and only the newest one waits.
+     * Passes on the ticks that are due. Those that have waited are in the order of their times, and a quote never
+     * overtakes missing trades.
      *
      * @param target returns false if it has no room. The next call offers the tick again
      */
     public void drain(Predicate<LiveTick> target) {
         for (Trade trade = trades.next(); trade != null; trade = trades.next()) {
+            if (!drainQuotes(trade.time(), target)) {
+                return;
+            }
             LiveTick tick = tick(
                     trade.time(), new Level(trade.price(), trade.size()), trade.buy() ? TickFlags.BUY : TickFlags.SELL);
             if (tick != null) {
@@ -84,9 +99,20 @@ public final class VenueMarket {
             }
             trades.advance(trade);
         }
-        if (!trades.hasGap() && book.isValid() && !book.isCrossed() && book.time() > 0) {
-            quote(target);
+        if (!trades.hasGap()) {
+            drainQuotes(Long.MAX_VALUE, target);
         }
+    }
+
+    private boolean drainQuotes(long before, Predicate<LiveTick> target) {
+        for (LiveTick quote = quotes.next(); quote != null && quote.time() < before; quote = quotes.next()) {
+            if (!target.test(quote)) {
+                return false;
+            }
+            counters.ticks(2);
+            quotes.advance();
+        }
+        return true;
     }
 
     /** Gives these levels the same decimals: those of the instrument, or more if one of them needs more. */
@@ -102,7 +128,7 @@ public final class VenueMarket {
         return level -> new Level(level.price().setScale(price), level.size().setScale(size));
     }
 
-    private void quote(Predicate<LiveTick> target) {
+    private void quote() {
         List<Level> bestBid = book.bids(1);
         List<Level> bestAsk = book.asks(1);
         if (bestBid.equals(quotedBid) && bestAsk.equals(quotedAsk)) {
@@ -110,8 +136,8 @@ public final class VenueMarket {
         }
         LiveTick bid = side(bestBid, TickFlags.BID | TickFlags.NO_LAST);
         LiveTick ask = side(bestAsk, TickFlags.ASK | TickFlags.NO_LAST);
-        if (bid != null && ask != null && target.test(bid.withAsk(ask))) {
-            counters.ticks(2);
+        if (bid != null && ask != null) {
+            quotes.add(bid.withAsk(ask));
             quotedBid = bestBid;
             quotedAsk = bestAsk;
         }

@@ -56,7 +56,7 @@ public final class ReplayVenue {
     /** @param times how often a message is sent */
     public void play(int messages, ToIntFunction<Tape.Entry> times) {
         while (!tryPlay(messages, times)) {
-            Eventually.equal(true, this::hasSubscriber);
+            Eventually.equal(true, () -> subscribers() > 0);
         }
     }
 
@@ -81,8 +81,8 @@ public final class ReplayVenue {
         position += messages;
     }
 
-    private synchronized boolean hasSubscriber() {
-        return !subscribers.isEmpty();
+    public synchronized int subscribers() {
+        return subscribers.size();
     }
 
     private synchronized boolean tryPlay(int messages, ToIntFunction<Tape.Entry> times) {

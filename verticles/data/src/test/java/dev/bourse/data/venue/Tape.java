@@ -40,7 +40,7 @@ public record Tape(Dialect dialect, Change book, List<Entry> entries) {
             this(number, new TreeMap<>(Comparator.reverseOrder()), new TreeMap<>());
         }
 
-        Change then(List<Change> changes) {
+        public Change then(List<Change> changes) {
             Change sum = new Change(changes.isEmpty() ? number : changes.getLast().number);
             Stream.concat(Stream.of(this), changes.stream()).forEach(change -> {
                 sum.bids.putAll(change.bids);

@@ -35,8 +35,13 @@ final class VenueMarketTest {
     private final List<String> events = new ArrayList<>();
     private final TradeSequence trades =
             new TradeSequence(10, 1_000, (first, last) -> events.add("missed " + first + "-" + last));
+    private final QuoteSequence quotes = new QuoteSequence(() -> events.add("missed quotes"));
     private final VenueMarket market = new VenueMarket(
-            new Instrument(1, "A", 0, 0, 1, 1, 0), trades, new RecordCounters(RejectionListener.NONE), () -> LATEST);
+            new Instrument(1, "A", 0, 0, 1, 1, 0),
+            trades,
+            quotes,
+            new RecordCounters(RejectionListener.NONE),
+            () -> LATEST);
 
     @Test
     void tradesAndQuotesWaitUntilAGapIsFilled() {
@@ -47,6 +52,40 @@ final class VenueMarketTest {
         receive(trade(13), levels(false, 4, 8, new Unchecked()), levels(false, 6, 8, new Unchecked()));
 
         assertThat(events).containsExactly("trade 11", "trade 12", "trade 13", "trade 14", "quote 5 7", "quote 6 7");
+    }
+
+    @Test
+    void aNewOwnerContinuesAfterTheLastTradeAndQuoteInTheLog() {
+        LongStream.of(3, 4, 5).forEach(bid -> market.apply(levels(true, bid, 7, new Unchecked())));
+        trades.standBy(trade(20));
+        trades.standBy(trade(21));
+        trades.standBy(new Trade(22, 1_001, BigDecimal.valueOf(22), BigDecimal.ONE, true));
+
+        trades.continueAfter(20, 1_000);
+        quotes.continueAfter(new QuoteSequence.Place(1_000, 1));
+        receive(new Heartbeat(22));
+
+        assertThat(events).containsExactly("trade 21", "quote 4 7", "quote 5 7", "trade 22");
+    }
+
+    @Test
+    void quotesThatDidNotReachTheLogArePassedOnAgain() {
+        receive(levels(true, 3, 7, new Unchecked()), levels(true, 4, 7, new Unchecked()));
+
+        quotes.continueAfter(new QuoteSequence.Place(1_000, 1));
+        receive(new Heartbeat(10));
+
+        assertThat(events).containsExactly("quote 3 7", "quote 4 7", "quote 4 7");
+    }
+
+    @Test
+    void theOldestQuotesAreReportedAsMissedIfTooManyWait() {
+        LongStream.rangeClosed(0, QuoteSequence.KEPT)
+                .forEach(bid -> market.apply(levels(true, bid, 9_999, new Unchecked())));
+
+        receive(new Heartbeat(10));
+
+        assertThat(events).startsWith("quote 1 9999", "missed quotes").hasSize(QuoteSequence.KEPT + 1);
     }
 
     @Test

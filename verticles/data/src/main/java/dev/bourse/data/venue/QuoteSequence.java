@@ -1,0 +1,81 @@
+package dev.bourse.data.venue;
+
+import dev.bourse.data.record.LiveTick;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The recent quotes of one market. Venues have no history of quotes, so each data process keeps its own, and can
+ * continue where another one has stopped. Used by one thread.
+ */
+public final class QuoteSequence {
+    /** Older quotes are dropped, even if they were not passed on. */
+    static final int KEPT = 5_000;
+
+    private final ArrayDeque<Kept> passed = new ArrayDeque<>();
+    private final ArrayDeque<Kept> waiting = new ArrayDeque<>();
+    private final Runnable missed;
+    private Place newest = Place.START;
+    private Place last = Place.START;
+    private Place dropped = Place.START;
+
+    /**
+     * Names a quote in the same way for all connections to the venue.
+     *
+     * @param number counts the quotes with this time, from 1
+     */
+    public record Place(long time, long number) {
+        /** Before all quotes. */
+        public static final Place START = new Place(0, 0);
+
+        boolean isAfter(Place other) {
+            return time != other.time ? time > other.time : number > other.number;
+        }
+    }
+
+    private record Kept(Place place, LiveTick quote) {}
+
+    /** @param missed runs if a quote is passed on, and those before it were dropped */
+    public QuoteSequence(Runnable missed) {
+        this.missed = missed;
+    }
+
+    /** The last quote that was passed on. */
+    public Place last() {
+        return last;
+    }
+
+    /** The quotes after this one are passed on next, even if this process has passed them on before. */
+    public void continueAfter(Place place) {
+        last = place;
+        while (!passed.isEmpty()) {
+            waiting.addFirst(passed.removeLast());
+        }
+    }
+
+    /** Adds a quote that is not older than the others. */
+    void add(LiveTick quote) {
+        if (passed.size() + waiting.size() == KEPT) {
+            dropped = (passed.isEmpty() ? waiting : passed).remove().place();
+        }
+        newest = new Place(quote.time(), quote.time() == newest.time() ? newest.number() + 1 : 1);
+        waiting.add(new Kept(newest, quote));
+    }
+
+    /** The quote to pass on, null if there is none. */
+    @Nullable
+    LiveTick next() {
+        while (!waiting.isEmpty() && !waiting.element().place().isAfter(last)) {
+            passed.add(waiting.remove());
+        }
+        return waiting.isEmpty() ? null : waiting.element().quote();
+    }
+
+    /** The result of {@link #next} was passed on. */
+    void advance() {
+        if (dropped.isAfter(last)) {
+            missed.run();
+        }
+        last = waiting.element().place();
+    }
+}
