@@ -2,10 +2,10 @@ package dev.bourse.tables;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /** Writes batches of values as CSV by RFC 4180, and notes the decimals of each column. For one thread at a time. */
 final class CsvEncoder implements AutoCloseable {
@@ -15,10 +15,11 @@ final class CsvEncoder implements AutoCloseable {
     static final byte END_OF_ROW = 3;
 
     private static final int LONGEST_NUMBER = 48;
+    private static final long[] POWERS =
+            LongStream.iterate(1, power -> power * 10).limit(19).toArray();
 
     private final OutputStream out;
     private final int[] mostDecimals;
-    private final byte[] digits = new byte[LONGEST_NUMBER];
     private byte[] buffer = new byte[1 << 16];
     private int at;
     private int column;
@@ -26,7 +27,7 @@ final class CsvEncoder implements AutoCloseable {
 
     /** Values that wait to be written. */
     static final class Batch {
-        private static final int CAPACITY = 1 << 15;
+        private static final int CAPACITY = 1 << 13;
 
         private final byte[] kinds = new byte[CAPACITY];
         private final String[] texts = new String[CAPACITY];
@@ -51,19 +52,14 @@ final class CsvEncoder implements AutoCloseable {
         this.mostDecimals = new int[columns];
     }
 
-    /** Writes a batch, and returns it empty. */
-    Batch drain(Batch batch) {
+    /** Writes a batch, and empties it. */
+    void drain(Batch batch) throws IOException {
         for (int index = 0; index < batch.size; index++) {
             encode(batch.kinds[index], batch.texts[index], batch.numbers[index], batch.decimals[index]);
         }
-        try {
-            out.write(buffer, 0, at);
-        } catch (IOException full) {
-            throw new UncheckedIOException(full);
-        }
+        out.write(buffer, 0, at);
         at = 0;
         batch.size = 0;
-        return batch;
     }
 
     /** The most decimals of each column so far. */
@@ -126,21 +122,40 @@ final class CsvEncoder implements AutoCloseable {
         if (units == TableWriter.ABSENT) {
             return;
         }
-        int first = digits.length;
-        long rest = Math.abs(units);
-        for (int count = 1; rest != 0 || count <= decimals + 1; count++) {
-            long tenth = rest / 10;
-            digits[--first] = (byte) ('0' + (rest - tenth * 10));
-            rest = tenth;
-            if (count == decimals) {
-                digits[--first] = '.';
-            }
-        }
         if (units < 0) {
-            digits[--first] = '-';
+            buffer[at++] = '-';
         }
-        System.arraycopy(digits, first, buffer, at, digits.length - first);
-        at += digits.length - first;
+        long rest = Math.abs(units);
+        int whole = Math.max(1, length(rest) - decimals);
+        if (decimals > 0) {
+            buffer[at + whole] = '.';
+            rest = digits(rest, at + whole + 1, decimals);
+        }
+        digits(rest, at, whole);
+        at += whole + (decimals > 0 ? decimals + 1 : 0);
+    }
+
+    /** Writes the last digits of a number, two at a time. Returns the number without them. */
+    private long digits(long number, int from, int count) {
+        long rest = number;
+        for (int end = from + count; end > from + 1; end -= 2) {
+            long hundredth = rest / 100;
+            int pair = (int) (rest - hundredth * 100);
+            buffer[end - 2] = (byte) ('0' + pair / 10);
+            buffer[end - 1] = (byte) ('0' + pair % 10);
+            rest = hundredth;
+        }
+        if (count % 2 == 0) {
+            return rest;
+        }
+        buffer[from] = (byte) ('0' + rest % 10);
+        return rest / 10;
+    }
+
+    /** The number of digits. A bit is 1233/4096 of a digit. */
+    private static int length(long number) {
+        int least = ((Long.SIZE - Long.numberOfLeadingZeros(number)) * 1233) >>> 12;
+        return number >= POWERS[least] ? least + 1 : least;
     }
 
     @Override

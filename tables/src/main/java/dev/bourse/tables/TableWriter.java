@@ -4,13 +4,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,10 +30,8 @@ public final class TableWriter implements AutoCloseable {
     private final TableFormat format;
     private final List<Column> columns;
     private final CsvEncoder csv;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("table-writer").factory());
+    private final BatchRelay<CsvEncoder.Batch> relay;
     private CsvEncoder.Batch filling = new CsvEncoder.Batch();
-    private CompletableFuture<CsvEncoder.Batch> written = CompletableFuture.completedFuture(new CsvEncoder.Batch());
     private long rows;
 
     TableWriter(Path file, TableFormat format, List<Column> columns) throws IOException {
@@ -44,7 +39,12 @@ public final class TableWriter implements AutoCloseable {
         this.csvFile = format == TableFormat.CSV ? file : file.resolveSibling(file.getFileName() + ".rows");
         this.format = format;
         this.columns = List.copyOf(columns);
+        if (Files.isRegularFile(csvFile, LinkOption.NOFOLLOW_LINKS)) {
+            // If a file is overwritten in place, ext4 waits for the disk.
+            Files.delete(csvFile);
+        }
         this.csv = new CsvEncoder(Files.newOutputStream(csvFile), columns.size());
+        this.relay = new BatchRelay<>("table-writer", CsvEncoder.Batch::new, this::write);
         columns.forEach(column -> text(column.name()));
         add(CsvEncoder.END_OF_ROW, "", 0, 0);
     }
@@ -93,22 +93,16 @@ public final class TableWriter implements AutoCloseable {
 
     private TableWriter add(byte kind, String text, long units, int decimals) {
         if (filling.isFull()) {
-            handOver();
+            filling = relay.exchange(filling);
         }
         filling.add(kind, text, units, decimals);
         return this;
     }
 
-    private void handOver() {
-        CsvEncoder.Batch full = filling;
-        filling = awaitWritten();
-        written = CompletableFuture.supplyAsync(() -> csv.drain(full), thread);
-    }
-
-    private CsvEncoder.Batch awaitWritten() {
+    private void write(CsvEncoder.Batch batch) {
         try {
-            return written.join();
-        } catch (CompletionException failed) {
+            csv.drain(batch);
+        } catch (IOException failed) {
             throw new UncheckedIOException(notWritten(failed));
         }
     }
@@ -120,9 +114,8 @@ public final class TableWriter implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (csv;
-                thread) {
-            handOver();
-            awaitWritten();
+                relay) {
+            relay.finish(filling);
         }
         if (format != TableFormat.CSV) {
             try {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,20 @@ final class TableWriterTest {
                         "BRK B,-0.00000000000000000005",
                         "\"a,\"\"b\"\"\",",
                         "x=1.50;y=0,100000000000000000000");
+    }
+
+    @Test
+    void numbersOfEachLengthKeepTheirOrderOverManyBatches() throws IOException {
+        List<String> expected = new ArrayList<>(List.of("name,value"));
+        try (TableWriter table = TableFormat.CSV.create(folder, "t", COLUMNS)) {
+            for (int row = 0; row < 40_000; row++) {
+                long units = row % 7 == 0 ? -Long.MAX_VALUE >> row : Math.powExact(10L, row % 19) - row % 2;
+                table.integer(row).decimal(units, row % 39).endRow();
+                expected.add(row + "," + BigDecimal.valueOf(units, row % 39).toPlainString());
+            }
+        }
+
+        assertThat(Files.readAllLines(folder.resolve("t.csv"))).isEqualTo(expected);
     }
 
     @Test

@@ -138,7 +138,7 @@ final class Packages {
         // The thread that reads a file, which cannot continue without the instrument.
         "dev.bourse.data.feed.RegistryInstruments",
         // The main thread of a command, while the previous rows are written.
-        "dev.bourse.tables.TableWriter",
+        "dev.bourse.tables.BatchRelay",
         // The thread that reads files, which is the main thread of a command or one of the feed's own.
         "dev.bourse.data.file.Prefetcher",
         // The main thread of a benchmark.

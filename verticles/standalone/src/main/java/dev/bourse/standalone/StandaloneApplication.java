@@ -4,6 +4,7 @@ import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataGroup;
 import dev.bourse.shared.launch.Application;
 import dev.bourse.standalone.analyse.AnalyseCommand;
+import dev.bourse.standalone.analyse.Rehearsal;
 import dev.bourse.standalone.backtest.BacktestCommand;
 import dev.bourse.standalone.configure.ConfigCommand;
 import dev.bourse.standalone.report.ReportCommand;
@@ -23,9 +24,10 @@ public final class StandaloneApplication {
 
     /**
      * Runs all groups until the process is ended, or a command if the first argument is its name: {@code analyse}
-     * analyses a file, {@code backtest} trades in it, {@code supervise} runs a cluster of processes, {@code status}
-     * shows the state of a cluster, {@code config} shows and changes the configuration, {@code report} prints a report,
-     * {@code restore} restores an archive, {@code trading} runs the services of a supervised exchange.
+     * analyses a file, {@code backtest} trades in it, {@code rehearse} trains the AOT cache of both, {@code supervise}
+     * runs a cluster of processes, {@code status} shows the state of a cluster, {@code config} shows and changes the
+     * configuration, {@code report} prints a report, {@code restore} restores an archive, {@code trading} runs the
+     * services of a supervised exchange.
      *
      * <p>If the exchange cannot continue, the process ends with exit code 3.
      */
@@ -34,6 +36,7 @@ public final class StandaloneApplication {
         String[] rest = arguments.length == 0 ? arguments : Arrays.copyOfRange(arguments, 1, arguments.length);
         switch (command) {
             case "analyse" -> AnalyseCommand.main(rest);
+            case "rehearse" -> Rehearsal.run();
             case "backtest" -> BacktestCommand.main(rest);
             case "restore" -> RestoreCommand.main(rest);
             case "report" -> ReportCommand.main(rest);

@@ -14,8 +14,9 @@ import java.util.stream.IntStream;
  *
  * @param skipped lines before the first row, the header included
  * @param names of the columns, numbers if there is no header
+ * @param aligned whether any number of spaces separates two cells
  */
-record CsvDialect(char separator, char quote, int skipped, List<String> names) {
+record CsvDialect(char separator, char quote, int skipped, List<String> names, boolean aligned) {
     private static final List<Character> SEPARATORS = List.of(',', '\t', ';', '|', ' ');
 
     private static final int LINES = 100;
@@ -32,8 +33,10 @@ record CsvDialect(char separator, char quote, int skipped, List<String> names) {
                 : '"';
         char separator =
                 Collections.max(SEPARATORS, Comparator.comparingLong(candidate -> plainCells(lines, candidate, quote)));
-        List<List<String>> rows =
-                lines.stream().map(line -> split(line, separator, quote)).toList();
+        boolean aligned = separator == ' ' && head.indexOf(quote) < 0 && isAligned(lines);
+        List<List<String>> rows = lines.stream()
+                .map(line -> aligned ? words(line) : split(line, separator, quote))
+                .toList();
         int[] widths = IntStream.range(0, lines.size())
                 .filter(line -> !isComment(lines.get(line)))
                 .map(line -> rows.get(line).size())
@@ -43,8 +46,9 @@ record CsvDialect(char separator, char quote, int skipped, List<String> names) {
         Optional<CsvDialect> table = widths.length == 0 || head.contains("\0")
                 ? Optional.empty()
                 : table(lines, rows, widths[widths.length / 2], separator, quote);
-        return table.orElseThrow(() -> new IllegalArgumentException(
-                "the format is unknown; known are CSV, JSON, Parquet and ITCH 5.0, also in gz, zst and zip"));
+        return table.map(found -> new CsvDialect(separator, quote, found.skipped, found.names, aligned))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the format is unknown; known are CSV, JSON, Parquet and ITCH 5.0, also in gz, zst and zip"));
     }
 
     /**
@@ -75,15 +79,27 @@ record CsvDialect(char separator, char quote, int skipped, List<String> names) {
             }
             boolean values = cells.stream().anyMatch(cell -> VALUE.matcher(cell).matches());
             if (!values && 2 * Collections.frequency(cells, "") <= cells.size()) {
-                withHeader = Optional.of(new CsvDialect(separator, quote, line + 1, withoutEmptyEnd(cells)));
+                withHeader = Optional.of(new CsvDialect(separator, quote, line + 1, withoutEmptyEnd(cells), false));
                 if (!comment && cells.size() >= width) {
                     break;
                 }
             } else if (values && !comment) {
-                return Optional.of(withHeader.orElse(new CsvDialect(separator, quote, line, Row.numbered(width))));
+                return Optional.of(
+                        withHeader.orElse(new CsvDialect(separator, quote, line, Row.numbered(width), false)));
             }
         }
         return withHeader;
+    }
+
+    /** Two spaces can also be an empty cell, but then some lines have fewer words. */
+    private static boolean isAligned(List<String> lines) {
+        List<String> table = lines.stream().filter(line -> !isComment(line)).toList();
+        return table.stream().anyMatch(line -> line.startsWith(" ") || line.contains("  "))
+                && table.stream().map(line -> words(line).size()).distinct().count() == 1;
+    }
+
+    private static List<String> words(String line) {
+        return List.of(line.strip().split(" +"));
     }
 
     private static List<String> withoutEmptyEnd(List<String> names) {
@@ -114,15 +130,13 @@ record CsvDialect(char separator, char quote, int skipped, List<String> names) {
     }
 
     /** Whether a quote that is not closed has made further rows a part of this one. */
-    boolean hasSwallowedRows(String row) {
-        int lineEnd = Math.max(row.indexOf('\n'), row.indexOf('\r'));
-        return lineEnd >= 0
-                && row.chars().filter(character -> character == separator).count() >= names.size() - 1;
+    boolean hasSwallowedRows(Row row) {
+        return row.hasLineBreak() && row.count(separator) >= names.size() - 1;
     }
 
     @Override
     public String toString() {
-        return "CSV with " + (separator == '\t' ? "tabs" : "'" + separator + "'")
+        return "CSV with " + (aligned ? "aligned columns" : separator == '\t' ? "tabs" : "'" + separator + "'")
                 + (names.equals(Row.numbered(names.size()))
                         ? ", no header, from line " + (skipped + 1)
                         : ", header in line " + skipped);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of a CSV or Parquet file. DuckDB delivers all values as text, since its own guess would make prices
- * floating-point numbers. It joins the cells of a row, because each value costs a call of native code.
+ * floating-point numbers. It joins the cells of a row, so that a row is copied at once.
  */
 final class DuckDbRows implements RowSource {
     private final Connection database;
@@ -45,17 +45,19 @@ final class DuckDbRows implements RowSource {
         String source = """
             read_csv(%s, compression = '%s', encoding = '%s', delim = '%s', quote = %s, escape = %s, skip = %s,
                 columns = {%s: 'VARCHAR'}, auto_detect = false, header = false, hive_partitioning = false,
-                nullstr = chr(1), null_padding = true, strict_mode = false, parallel = false, store_rejects = true)
+                nullstr = chr(1), null_padding = true, strict_mode = false, parallel = false, store_rejects = true,
+                buffer_size = 4194304)
             """.formatted(
                         DuckDb.file(file.path()),
                         file.compression(),
                         file.charset().name().replace("ISO-8859", "latin").toLowerCase(Locale.ROOT),
-                        dialect.separator(),
+                        dialect.aligned() ? Row.SEPARATOR : dialect.separator(),
                         quote,
                         quote,
                         dialect.skipped(),
                         String.join(": 'VARCHAR', ", cells));
-        return new DuckDbRows(database, cells, source, dialect.names(), dialect);
+        String words = "regexp_replace(trim(c1), ' +', chr(" + (int) Row.SEPARATOR + "), 'g')";
+        return new DuckDbRows(database, dialect.aligned() ? List.of(words) : cells, source, dialect.names(), dialect);
     }
 
     static DuckDbRows parquet(Connection database, SourceFile file) throws SQLException {
@@ -81,6 +83,8 @@ final class DuckDbRows implements RowSource {
     public void scan(Predicate<Row> rows, Faults faults) throws IOException {
         try (Statement statement = database.createStatement()) {
             statement.execute("DROP TABLE IF EXISTS reject_errors; DROP TABLE IF EXISTS reject_scans");
+            // DuckDB fills this buffer before it returns a row. With a large one, the two threads would take turns.
+            statement.execute("SET streaming_buffer_size = '256KB'");
             if (stream(rows, faults) && dialect != null) {
                 reportSkippedLines(statement, faults);
             }
@@ -89,51 +93,34 @@ final class DuckDbRows implements RowSource {
         }
     }
 
-    /** Returns whether all rows were read. The driver hides a failure amid a result, so a null marks its true end. */
+    /** Returns whether all rows were read. */
     private boolean stream(Predicate<Row> rows, Faults faults) throws SQLException, IOException {
-        long number = dialect == null ? 0 : dialect.skipped();
         try (PreparedStatement statement = database.prepareStatement(query + " UNION ALL SELECT NULL");
                 DuckDBChunkedResult result =
                         statement.unwrap(DuckDBPreparedStatement.class).query();
-                Prefetcher<List<@Nullable String>> chunks = new Prefetcher<>(() -> nextChunk(result))) {
-            boolean ended = false;
-            for (List<@Nullable String> chunk = chunks.next(); !chunk.isEmpty(); chunk = chunks.next()) {
-                for (String cells : chunk) {
-                    ended = cells == null;
-                    if (cells != null && !pass(++number, cells, rows, faults)) {
-                        return false;
-                    }
+                Prefetcher<List<Row>> chunks = new Prefetcher<>(ArrayList::new, new Chunks(result))) {
+            for (List<Row> chunk = chunks.next(); !chunk.isEmpty(); chunk = chunks.next()) {
+                if (!pass(chunk, rows, faults)) {
+                    return false;
                 }
             }
-            if (ended) {
-                return true;
-            }
-        }
-        throw new SQLException("the file is damaged or cut off after row " + number);
-    }
-
-    private static List<@Nullable String> nextChunk(DuckDBChunkedResult result) {
-        if (!result.nextChunk()) {
-            return List.of();
-        }
-        DuckDBReadableVector vector = result.chunk().vector(0);
-        List<@Nullable String> chunk = new ArrayList<>((int) vector.rowCount());
-        for (int index = 0; index < vector.rowCount(); index++) {
-            chunk.add(vector.getString(index));
-        }
-        return chunk;
-    }
-
-    private boolean pass(long number, String cells, Predicate<Row> rows, Faults faults) {
-        Row row = new Row(number, names, cells);
-        if (dialect != null && dialect.hasSwallowedRows(cells)) {
-            faults.malformed(
-                    number,
-                    row.toString(),
-                    "a quote is not closed, " + cells.lines().count() + " lines are lost");
             return true;
         }
-        return rows.test(row);
+    }
+
+    private boolean pass(List<Row> chunk, Predicate<Row> rows, Faults faults) {
+        for (Row row : chunk) {
+            if (dialect != null && dialect.hasSwallowedRows(row)) {
+                String text = row.toString();
+                faults.malformed(
+                        row.number(),
+                        text,
+                        "a quote is not closed, " + text.lines().count() + " lines are lost");
+            } else if (!rows.test(row)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static void reportSkippedLines(Statement statement, Faults faults) throws SQLException {
@@ -148,5 +135,37 @@ final class DuckDbRows implements RowSource {
     @Override
     public String toString() {
         return dialect == null ? "Parquet" : dialect.toString();
+    }
+
+    /** The rows of a result, and then empty lists. The driver hides a failure, so a null marks the true end. */
+    private final class Chunks implements Prefetcher.Source<List<Row>> {
+        private final DuckDBChunkedResult result;
+        private long number = dialect == null ? 0 : dialect.skipped();
+        private boolean ended;
+
+        Chunks(DuckDBChunkedResult result) {
+            this.result = result;
+        }
+
+        @Override
+        public void fill(List<Row> rows) throws IOException {
+            rows.clear();
+            while (rows.isEmpty() && result.nextChunk()) {
+                copy(result.chunk().vector(0), rows);
+            }
+            if (rows.isEmpty() && !ended) {
+                throw new IOException("the file is damaged or cut off after row " + number);
+            }
+        }
+
+        private void copy(DuckDBReadableVector vector, List<Row> rows) {
+            TextVector texts = new TextVector(vector);
+            for (int index = 0; index < vector.rowCount(); index++) {
+                ended = vector.isNull(index);
+                if (!ended) {
+                    rows.add(new Row(++number, names, texts.bytes(index)));
+                }
+            }
+        }
     }
 }

@@ -16,6 +16,7 @@ import dev.bourse.data.record.TickSink;
 import dev.bourse.tables.DuckDb;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads files one after the other, each with the reader of its format, and passes on their ticks unsorted. */
 final class FileLoader implements AutoCloseable {
+    private static final int PART_BYTES = 1 << 17;
     private static final int DATABASE_MEGABYTES = 512;
 
     /** DuckDB works on the thread that reads ahead. A further one would only take time from the conversion. */
@@ -70,14 +72,22 @@ final class FileLoader implements AutoCloseable {
         return ledger.counters().ticks() < mostTicks;
     }
 
-    private RowSource rowsOf(SourceFile file) throws SQLException {
+    private RowSource rowsOf(SourceFile file) throws IOException, SQLException {
         if (file.beginsWith("PAR1")) {
             return DuckDbRows.parquet(database(), file);
         }
         String head = file.headText();
-        return JsonRowSource.isJson(head)
-                ? new JsonRowSource(file)
-                : DuckDbRows.csv(database(), file, CsvDialect.of(head));
+        if (JsonRowSource.isJson(head)) {
+            return new JsonRowSource(file);
+        }
+        CsvDialect dialect = CsvDialect.of(head);
+        return dialect.aligned()
+                ? DuckDbRows.csv(database(), file, dialect)
+                : new PlainCsvRows(
+                        file,
+                        dialect,
+                        (rows, faults) ->
+                                DuckDbRows.csv(database(), file, dialect).scan(rows, faults));
     }
 
     private List<String> loadRows(SourceFile file, RowSource rows) throws IOException {
@@ -112,21 +122,19 @@ final class FileLoader implements AutoCloseable {
         ledger.begin(file.name(), false);
         RecordCounters counters = new RecordCounters(rejected ->
                 ledger.reject(ledger.origin(rejected.number()), rejected.verdict(), rejected.excerpt(), ""));
+        RecordFormat records = format.reader(new SymbolCache(symbols), date, zone);
         FileTick tick = new FileTick();
         tick.priceDecimals = TickFormat.PRICE_DECIMALS;
-        parse(
-                file,
-                format.reader(new SymbolCache(symbols), date, zone),
-                counters,
-                (symbol, time, price, size, flags) -> {
-                    tick.symbol = symbol;
-                    tick.nanos = time * FileTick.MILLI;
-                    tick.origin = ledger.origin(counters.records() + 1);
-                    tick.price = price;
-                    tick.size = size;
-                    tick.flags = flags;
-                    sink.accept(tick);
-                });
+        parse(file, records, counters, (symbol, time, price, size, flags) -> {
+            tick.symbol = symbol;
+            tick.nanos = time * FileTick.MILLI;
+            tick.origin = ledger.origin(counters.records() + 1);
+            tick.id = records.tradeId();
+            tick.price = price;
+            tick.size = size;
+            tick.flags = flags;
+            sink.accept(tick);
+        });
         ledger.counters().adjust(RecordVerdict.ACCEPTED, counters.count(RecordVerdict.ACCEPTED));
         counters.report().notTicks().forEach(ledger.counters()::adjust);
         return List.of(format.toString(), "times of day of " + date + " (--date) in " + zone + " (--zone)");
@@ -134,15 +142,17 @@ final class FileLoader implements AutoCloseable {
 
     private void parse(SourceFile file, RecordFormat records, RecordCounters counters, TickSink ticks)
             throws IOException {
-        byte[] buffer = new byte[2 * records.window()];
+        byte[] buffer = new byte[records.window() + PART_BYTES];
         try (InputStream input = file.open();
-                Prefetcher<byte[]> parts = new Prefetcher<>(() -> input.readNBytes(records.window()))) {
+                Prefetcher<ByteBuffer> parts = new Prefetcher<>(
+                        () -> ByteBuffer.allocate(PART_BYTES),
+                        part -> part.limit(input.readNBytes(part.array(), 0, PART_BYTES)))) {
             int filled = 0;
             for (boolean end = false; !end && wantsMore(); ) {
-                byte[] part = parts.next();
-                System.arraycopy(part, 0, buffer, filled, part.length);
-                filled += part.length;
-                end = part.length == 0;
+                ByteBuffer part = parts.next();
+                part.get(0, buffer, filled, part.limit());
+                filled += part.limit();
+                end = part.limit() == 0;
                 int taken = records.take(buffer, 0, filled, end, ticks, counters);
                 filled -= taken;
                 System.arraycopy(buffer, taken, buffer, 0, filled);
@@ -150,11 +160,15 @@ final class FileLoader implements AutoCloseable {
         }
     }
 
-    private Connection database() throws SQLException {
-        if (database == null) {
-            database = DuckDb.open(DATABASE_MEGABYTES, DATABASE_THREADS);
+    private Connection database() throws IOException {
+        try {
+            if (database == null) {
+                database = DuckDb.open(DATABASE_MEGABYTES, DATABASE_THREADS);
+            }
+            return database;
+        } catch (SQLException failed) {
+            throw new IOException(failed.getMessage(), failed);
         }
-        return database;
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.bourse.data.layout.Row;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,8 +56,8 @@ final class JsonRowSource implements RowSource {
     public void scan(Predicate<Row> rows, Faults faults) throws IOException {
         number = 0;
         wanted = true;
-        JsonTables tables = new JsonTables(
-                (names, cells) -> wanted = wanted && rows.test(new Row(lines ? number : ++number, names, cells)));
+        JsonTables tables = new JsonTables((names, cells) -> wanted =
+                wanted && rows.test(new Row(lines ? number : ++number, names, cells.getBytes(StandardCharsets.UTF_8))));
         try (BufferedReader text = new BufferedReader(new InputStreamReader(file.open(), file.charset()))) {
             text.mark(1);
             if (text.read() != '\ufeff') {

@@ -3,32 +3,47 @@ package dev.bourse.data.file;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Produces the parts of a file on a second thread, a few parts ahead of the one thread that takes them. */
 final class Prefetcher<T> implements AutoCloseable {
-    private static final int PARTS = 4;
+    private static final int PARTS = 8;
 
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("read-ahead").factory());
     private final ArrayDeque<Future<T>> ahead = new ArrayDeque<>();
-    private final Callable<T> source;
+    private final Source<T> source;
+    private final Supplier<T> newPart;
+    private @Nullable T taken;
 
-    /** @param source returns the next part, and is also called a few times after the last one */
-    Prefetcher(Callable<T> source) {
+    /** Replaces the content of a part by what comes next. It is also called a few times after the end. */
+    @FunctionalInterface
+    interface Source<T> {
+        void fill(T part) throws IOException;
+    }
+
+    Prefetcher(Supplier<T> newPart, Source<T> source) {
+        this.newPart = newPart;
         this.source = source;
     }
 
+    /** Returns the next part. The previous one is filled again. */
     T next() throws IOException {
         while (ahead.size() < PARTS) {
-            ahead.add(thread.submit(source));
+            T part = taken == null ? newPart.get() : taken;
+            ahead.add(thread.submit(() -> {
+                source.fill(part);
+                return part;
+            }));
         }
         try {
-            return ahead.remove().get();
+            taken = ahead.remove().get();
+            return taken;
         } catch (ExecutionException failed) {
             throw new IOException(
                     Objects.requireNonNullElse(failed.getCause(), failed).getMessage(), failed);

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The ticks of recorded files in the order of their time, without repeated and cancelled trades. They can be read any
@@ -75,10 +76,24 @@ public final class Recording implements AutoCloseable {
 
     /** Passes all ticks to the sink, on the calling thread. */
     public void forEach(TickSink sink) throws IOException {
-        Cursor cursor = from(0);
-        while (cursor.next(sink)) {
-            // The sink has the tick.
+        replay(tick -> sink.tick(tick.instrument, tick.millis(), tick.price, tick.size, tick.flags));
+    }
+
+    /**
+     * Passes on all ticks on the calling thread, while a second thread merges and converts the next ones. A tick is
+     * valid only during its call.
+     */
+    public void replay(Consumer<FileTick> receiver) throws IOException {
+        try (Prefetcher<Block> blocks = new Prefetcher<>(Block::new, from(0)::fill)) {
+            for (Block block = blocks.next(); block.size > 0; block = blocks.next()) {
+                block.forEach(receiver);
+            }
         }
+    }
+
+    /** Reports that a tick could not be used. Only one reader of a recording may do this. */
+    public void drop(FileTick tick, RecordVerdict verdict, String detail) {
+        ledger.revise(tick.origin, verdict, () -> symbols.get(tick.symbol).describe(tick), detail);
     }
 
     /** Starts to read at a time in milliseconds since 1970. */
@@ -136,7 +151,7 @@ public final class Recording implements AutoCloseable {
             for (Cursor all = from(0); all.advance(); ) {
                 RecordVerdict verdict = all.evaluate();
                 if (verdict != RecordVerdict.ACCEPTED) {
-                    all.drop(verdict, detail(verdict, symbols.get(all.tick.symbol)));
+                    drop(all.tick, verdict, detail(verdict, symbols.get(all.tick.symbol)));
                 }
             }
         }
@@ -156,9 +171,20 @@ public final class Recording implements AutoCloseable {
         sorter.close();
     }
 
+    private static final class Block {
+        private final FileTick[] ticks = new FileTick[2_048];
+        private int size;
+
+        void forEach(Consumer<FileTick> receiver) {
+            for (int index = 0; index < size; index++) {
+                receiver.accept(ticks[index]);
+            }
+        }
+    }
+
     /** A place in the ticks. Used by one thread at a time, which may block. */
     public final class Cursor {
-        private final FileTick tick = new FileTick();
+        private FileTick tick = new FileTick();
         private final RepeatFilter repeats = new RepeatFilter();
         private final TickSorter.Merge merge;
         private final long fromNanos;
@@ -170,18 +196,28 @@ public final class Recording implements AutoCloseable {
 
         /** Passes the next tick to the sink. Returns false at the end. */
         public boolean next(TickSink sink) throws IOException {
+            boolean found = advanceToAccepted();
+            if (found) {
+                sink.tick(tick.instrument, tick.millis(), tick.price, tick.size, tick.flags);
+            }
+            return found;
+        }
+
+        private void fill(Block block) throws IOException {
+            for (block.size = 0; block.size < block.ticks.length && advanceToAccepted(); block.size++) {
+                FileTick spare = block.ticks[block.size];
+                block.ticks[block.size] = tick;
+                tick = spare == null ? new FileTick() : spare;
+            }
+        }
+
+        private boolean advanceToAccepted() throws IOException {
             while (advance()) {
                 if (tick.nanos >= fromNanos && evaluate() == RecordVerdict.ACCEPTED) {
-                    sink.tick(tick.instrument, tick.nanos / FileTick.MILLI, tick.price, tick.size, tick.flags);
                     return true;
                 }
             }
             return false;
-        }
-
-        /** Reports that the last tick could not be used. Only one cursor of a recording may do this. */
-        public void drop(RecordVerdict verdict, String detail) {
-            ledger.revise(tick.origin, verdict, () -> symbols.get(tick.symbol).describe(tick), detail);
         }
 
         private boolean advance() throws IOException {

@@ -22,6 +22,9 @@ final class TickSorter implements AutoCloseable {
     /** 24 MB in memory. Merging takes 32 kB for each run. */
     static final int RUN_TICKS = 1 << 19;
 
+    /** So many ticks are written at once while they arrive in order. They extend the last run. */
+    private static final int ORDERED_TICKS = 1 << 13;
+
     private static final int BUFFER_BYTES = 1 << 15;
     private static final int NANOS = 0;
     private static final int ID = 1;
@@ -30,10 +33,10 @@ final class TickSorter implements AutoCloseable {
     private static final int SIZE = 4;
     private static final int REST = 5;
     private static final int FIELDS = 6;
-    private static final int LONGEST_TICK = FIELDS * 10;
 
     private final int runTicks;
     private final List<Run> runs = new ArrayList<>();
+    private final long[] written = new long[FIELDS];
     private long[] ticks = new long[FIELDS * 1024];
     private int count;
     private boolean inOrder;
@@ -82,7 +85,7 @@ final class TickSorter implements AutoCloseable {
     }
 
     private void makeRoom() {
-        if (count < runTicks) {
+        if (count < runTicks && !(count >= ORDERED_TICKS && inOrder && followsWritten(0))) {
             ticks = Arrays.copyOf(ticks, FIELDS * Math.min(runTicks, 8 * count));
             return;
         }
@@ -128,16 +131,18 @@ final class TickSorter implements AutoCloseable {
     }
 
     private void spill(RandomAccessFile out) throws IOException {
-        runs.add(new Run(out.length(), count, ticks[order[count - 1] + NANOS]));
+        // Runs stay short, so that a reader that starts at a later time can skip them.
+        if (runs.isEmpty() || runs.getLast().ticks() >= runTicks || !followsWritten(order[0])) {
+            runs.add(new Run(out.length(), 0, 0));
+            Arrays.fill(written, 0);
+        }
+        Run run = runs.removeLast();
+        runs.add(new Run(run.position(), run.ticks() + count, ticks[order[count - 1] + NANOS]));
         byte[] buffer = new byte[BUFFER_BYTES];
-        long[] previous = new long[FIELDS];
         int length = 0;
         for (int at : order) {
-            for (int field = 0; field < FIELDS; field++) {
-                length = putVarint(ticks[at + field] - previous[field], buffer, length);
-                previous[field] = ticks[at + field];
-            }
-            if (length > BUFFER_BYTES - LONGEST_TICK) {
+            length = DeltaCoding.write(ticks, at, written, buffer, length);
+            if (length > BUFFER_BYTES - DeltaCoding.ROOM) {
                 out.write(buffer, 0, length);
                 length = 0;
             }
@@ -145,14 +150,8 @@ final class TickSorter implements AutoCloseable {
         out.write(buffer, 0, length);
     }
 
-    private static int putVarint(long value, byte[] buffer, int from) {
-        int at = from;
-        long rest = (value << 1) ^ (value >> 63);
-        for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
-            buffer[at++] = (byte) (rest | 0x80);
-        }
-        buffer[at] = (byte) rest;
-        return at + 1;
+    private boolean followsWritten(int at) {
+        return runs.isEmpty() || compare(written, 0, ticks, at) <= 0;
     }
 
     /** The file has no name, so it also disappears if the process is killed. */
@@ -242,26 +241,13 @@ final class TickSorter implements AutoCloseable {
                 System.arraycopy(ticks, order[read++], fields, 0, FIELDS);
                 return true;
             }
-            if (read++ == 0 || at > BUFFER_BYTES - LONGEST_TICK) {
+            if (read++ == 0 || at > BUFFER_BYTES - DeltaCoding.ROOM) {
                 bufferPosition += at;
                 at = 0;
                 load(bufferPosition, buffer);
             }
-            for (int field = 0; field < FIELDS; field++) {
-                fields[field] += varint();
-            }
+            at = DeltaCoding.read(buffer, at, fields);
             return true;
-        }
-
-        private long varint() {
-            long bits = 0;
-            for (int shift = 0; ; shift += 7) {
-                byte next = buffer[at++];
-                bits |= (next & 0x7fL) << shift;
-                if (next >= 0) {
-                    return (bits >>> 1) ^ -(bits & 1);
-                }
-            }
         }
 
         @Override

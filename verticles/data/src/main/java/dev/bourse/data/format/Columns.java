@@ -11,9 +11,11 @@ final class Columns {
     void split(byte[] bytes, int from, int to) {
         commas[0] = from - 1;
         int found = 0;
-        for (int index = from; index < to; index++) {
-            if (bytes[index] == ',' && found < MOST - 1) {
-                commas[++found] = index;
+        for (int at = from; at < to; at += Long.BYTES) {
+            for (long marks = ByteSearch.marks(bytes, at, to, ',');
+                    marks != 0 && found < MOST - 1;
+                    marks &= marks - 1) {
+                commas[++found] = at + ByteSearch.first(marks);
             }
         }
         commas[++found] = to;

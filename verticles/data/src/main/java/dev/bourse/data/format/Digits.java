@@ -43,6 +43,11 @@ public final class Digits {
 
     /** As {@link #decimal}, but the number may be below zero. Test the result with {@link #isFault}. */
     public static long signed(byte[] bytes, int from, int to, int decimals) {
+        long whole = decimals == 0 ? ByteSearch.digits(bytes, from, to) : -1;
+        return whole >= 0 ? whole : withPoint(bytes, from, to, decimals);
+    }
+
+    private static long withPoint(byte[] bytes, int from, int to, int decimals) {
         long value = 0;
         int point = to;
         for (int index = from; index < to; index++) {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * NASDAQ TotalView-ITCH 5.0. Executions of visible orders (E, C), trades of hidden orders (P) and crosses (Q) become
- * ticks. E has only the reference of its order, so open orders are tracked with A, F, U, X and D. New instruments get 4
- * price decimals and no size decimals.
+ * ticks, and a broken trade (B) becomes a cancel. E has only the reference of its order, so open orders are tracked
+ * with A, F, U, X and D. New instruments get 4 price decimals and no size decimals.
  */
 final class ItchMessages {
     /** Length of each message by its type, 0 for unknown types. */
@@ -30,6 +30,12 @@ final class ItchMessages {
     private final ItchOrders orders;
     private final long midnight;
 
+    /** The instruments with trades by their locate code, which is all that a broken trade names. */
+    private final @Nullable Instrument[] traded = new Instrument[1 << 16];
+
+    private int locate;
+    private long matchNumber;
+
     ItchMessages(SymbolCache symbols, long midnight) {
         this.symbols = symbols;
         this.orders = new ItchOrders(MOST_ORDERS);
@@ -41,6 +47,11 @@ final class ItchMessages {
         return type < 0 ? 0 : LENGTHS[type];
     }
 
+    /** The id of the trade in the current message. */
+    long matchNumber() {
+        return matchNumber;
+    }
+
     /** Evaluates the message at {@code at}, which has the length of its type. */
     RecordVerdict message(byte[] bytes, int at, TickSink sink) {
         long nanos = (long) LONG.get(bytes, at + 3) & 0xffff_ffff_ffffL;
@@ -48,6 +59,8 @@ final class ItchMessages {
             return RecordVerdict.TIME_RANGE;
         }
         long time = midnight + nanos / 1_000_000;
+        locate = (int) INT.get(bytes, at + 1) >>> 16;
+        matchNumber = matchNumberOf(bytes, at);
         return switch (bytes[at]) {
             case 'A', 'F' -> add(bytes, at);
             case 'E' -> execute(bytes, at, time, sink);
@@ -57,9 +70,28 @@ final class ItchMessages {
             case 'U' -> replace(bytes, at);
             case 'P' -> print(bytes, at + 24, unsigned(bytes, at + 20), unsigned(bytes, at + 32), time, sink);
             case 'Q' -> cross(bytes, at, time, sink);
-            case 'B' -> RecordVerdict.BROKEN_TRADE;
+            case 'B' -> breakTrade(time, sink);
             default -> RecordVerdict.REFERENCE;
         };
+    }
+
+    private static long matchNumberOf(byte[] bytes, int at) {
+        return switch (bytes[at]) {
+            case 'B' -> (long) LONG.get(bytes, at + 11);
+            case 'E', 'C' -> (long) LONG.get(bytes, at + 23);
+            case 'Q' -> (long) LONG.get(bytes, at + 31);
+            case 'P' -> (long) LONG.get(bytes, at + 36);
+            default -> 0;
+        };
+    }
+
+    private RecordVerdict breakTrade(long time, TickSink sink) {
+        Instrument instrument = traded[locate];
+        if (instrument == null) {
+            return RecordVerdict.UNKNOWN_TRADE;
+        }
+        sink.tick(instrument.id(), time, 0, 0, TickFlags.CANCEL);
+        return RecordVerdict.ACCEPTED;
     }
 
     private RecordVerdict add(byte[] bytes, int at) {
@@ -162,13 +194,14 @@ final class ItchMessages {
                 : tick(instrument, time, price, shares, sink);
     }
 
-    private static RecordVerdict tick(Instrument instrument, long time, long price, long shares, TickSink sink) {
+    private RecordVerdict tick(Instrument instrument, long time, long price, long shares, TickSink sink) {
         if (price == 0) {
             return RecordVerdict.PRICE_RANGE;
         }
         if (shares <= 0 || shares > Instrument.MAX_SIZE) {
             return RecordVerdict.SIZE_RANGE;
         }
+        traded[locate] = instrument;
         sink.tick(instrument.id(), time, price, shares, TickFlags.TRADE);
         return RecordVerdict.ACCEPTED;
     }

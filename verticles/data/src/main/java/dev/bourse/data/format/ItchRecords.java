@@ -30,6 +30,11 @@ final class ItchRecords implements RecordFormat {
     }
 
     @Override
+    public long tradeId() {
+        return messages.matchNumber();
+    }
+
+    @Override
     public int window() {
         return LONGEST;
     }

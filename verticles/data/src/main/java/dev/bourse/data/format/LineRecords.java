@@ -28,7 +28,7 @@ public final class LineRecords implements RecordFormat {
     public int take(byte[] bytes, int from, int to, boolean end, TickSink sink, RecordCounters counters) {
         int start = from;
         while (start < to) {
-            int lineEnd = lineEnd(bytes, start, to);
+            int lineEnd = ByteSearch.find(bytes, start, to, '\n');
             if (lineEnd == to && !end) {
                 return unfinished(bytes, start, to, counters);
             }
@@ -59,13 +59,5 @@ public final class LineRecords implements RecordFormat {
                 ? RecordVerdict.BLANK
                 : to - start > longest ? RecordVerdict.TOO_LONG : format.line(bytes, start, to, sink);
         counters.count(verdict, bytes, start, to);
-    }
-
-    private static int lineEnd(byte[] bytes, int from, int to) {
-        int index = from;
-        while (index < to && bytes[index] != '\n') {
-            index++;
-        }
-        return index;
     }
 }

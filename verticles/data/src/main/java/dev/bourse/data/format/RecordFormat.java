@@ -16,4 +16,9 @@ public interface RecordFormat {
 
     /** Maximum number of bytes that the format needs at once. */
     int window();
+
+    /** The id of the trade or the cancel that the sink is receiving, 0 if it has none. */
+    default long tradeId() {
+        return 0;
+    }
 }

@@ -4,6 +4,7 @@ import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.SymbolCache;
 import dev.bourse.data.record.TickSink;
 import dev.bourse.shared.instrument.Instrument;
+import java.util.HexFormat;
 
 /**
  * Lines of {@code ms_since_midnight_NY,symbol,price_x10000,size,exchange,sale_condition,suspicious}, with the trades of
@@ -68,7 +69,7 @@ final class UsTradesCsv implements LineFormat {
         }
         long mask = 0;
         for (int index = from; index < to; index++) {
-            mask = (mask << 4) | Character.digit(bytes[index], 16);
+            mask = (mask << 4) | (HexFormat.isHexDigit(bytes[index]) ? HexFormat.fromHexDigit(bytes[index]) : -1);
         }
         return mask;
     }

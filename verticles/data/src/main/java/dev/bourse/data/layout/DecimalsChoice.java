@@ -32,6 +32,14 @@ final class DecimalsChoice {
             .mapToLong(zeros -> Instrument.MAX_PRICE / Decimals.power(zeros))
             .toArray();
 
+    /** The zeros that fit after the smallest number with so many leading bits of 0. */
+    private static final int[] ROOM = IntStream.range(0, Long.SIZE)
+            .map(bits -> (int) Arrays.stream(LIMITS)
+                    .skip(1)
+                    .filter(limit -> limit >= Long.MIN_VALUE >>> bits)
+                    .count())
+            .toArray();
+
     /** By how many the values that fit change from one number of decimals to the next. */
     private final long[] fitting = new long[MOST_WRITTEN + 2];
 
@@ -88,12 +96,9 @@ final class DecimalsChoice {
     }
 
     private static int roomForZeros(long magnitude) {
-        // A digit has more than three bits, so this start is never too low.
-        int zeros = Math.min(LONG_DIGITS, Long.numberOfLeadingZeros(magnitude) / 3);
-        while (zeros > 0 && magnitude > LIMITS[zeros]) {
-            zeros--;
-        }
-        return zeros;
+        // Numbers with the same count of bits differ by one digit at most.
+        int zeros = ROOM[Long.numberOfLeadingZeros(magnitude)];
+        return Math.max(0, zeros + (int) ((LIMITS[zeros] - magnitude) >> 63));
     }
 
     private static boolean isFloat(long units, int decimals) {

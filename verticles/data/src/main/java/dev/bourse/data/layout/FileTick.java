@@ -38,4 +38,9 @@ public final class FileTick {
 
     /** See {@link dev.bourse.shared.message.TickFlags}. */
     public int flags;
+
+    /** Milliseconds since 1970. */
+    public long millis() {
+        return nanos / MILLI;
+    }
 }

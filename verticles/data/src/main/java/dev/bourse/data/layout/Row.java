@@ -1,8 +1,6 @@
 package dev.bourse.data.layout;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import dev.bourse.data.format.ByteSearch;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,36 +13,39 @@ public final class Row {
     /** The name of the time that a recorder has put before a message. */
     public static final String RECEIVED = "received";
 
-    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long EACH_BYTE = 0x0101010101010101L;
-
     private final long number;
     private final List<String> names;
     private final byte[] bytes;
     private final int[] bounds;
     private final int cells;
+    private final boolean hasLineBreak;
 
     /**
      * @param number place in the file, from 1
      * @param names of the columns, or {@link #numbered} if they have none
-     * @param joined the cells with {@link #SEPARATOR} between them
+     * @param joined the cells in UTF-8 with {@link #SEPARATOR} between them. The row keeps the array
      */
-    public Row(long number, List<String> names, String joined) {
+    public Row(long number, List<String> names, byte[] joined) {
         this.number = number;
         this.names = names;
-        this.bytes = joined.getBytes(StandardCharsets.UTF_8);
+        this.bytes = joined;
         this.bounds = new int[2 * names.size()];
         int count = 0;
-        for (int from = 0; from <= bytes.length; ) {
-            int to = cellEnd(from);
-            if (count < names.size()) {
-                trim(count++, from, to);
-            } else if (to > from) {
-                count++;
+        int from = 0;
+        boolean lineBreak = false;
+        for (int word = 0; word < bytes.length; word += Long.BYTES) {
+            for (long marks = ByteSearch.controlMarks(bytes, word); marks != 0; marks &= marks - 1) {
+                int at = word + ByteSearch.first(marks);
+                if (bytes[at] == SEPARATOR) {
+                    count = addCell(count, from, at);
+                    from = at + 1;
+                } else {
+                    lineBreak |= bytes[at] == '\n' || bytes[at] == '\r';
+                }
             }
-            from = to + 1;
         }
-        this.cells = count;
+        this.cells = addCell(count, from, bytes.length);
+        this.hasLineBreak = lineBreak;
     }
 
     /** The names 1, 2, 3 and so on. */
@@ -52,23 +53,11 @@ public final class Row {
         return IntStream.rangeClosed(1, columns).mapToObj(String::valueOf).toList();
     }
 
-    /** Looks at eight bytes at a time. After the xor, a separator is the only byte from which subtracting 1 borrows. */
-    private int cellEnd(int from) {
-        int at = from;
-        for (; at + Long.BYTES <= bytes.length; at += Long.BYTES) {
-            long word = (long) WORDS.get(bytes, at) ^ (EACH_BYTE * SEPARATOR);
-            long found = (word - EACH_BYTE) & ~word & (EACH_BYTE << 7);
-            if (found != 0) {
-                return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
-            }
+    /** Returns the number of cells after it. */
+    private int addCell(int column, int from, int to) {
+        if (2 * column >= bounds.length) {
+            return to > from ? column + 1 : column;
         }
-        while (at < bytes.length && bytes[at] != SEPARATOR) {
-            at++;
-        }
-        return at;
-    }
-
-    private void trim(int column, int from, int to) {
         int start = from;
         int end = to;
         while (start < end && bytes[start] == ' ') {
@@ -79,10 +68,23 @@ public final class Row {
         }
         bounds[2 * column] = start;
         bounds[2 * column + 1] = end;
+        return column + 1;
     }
 
     public long number() {
         return number;
+    }
+
+    /** Whether a cell has more than one line. */
+    public boolean hasLineBreak() {
+        return hasLineBreak;
+    }
+
+    /** How often a character of ASCII occurs within the cells. */
+    public long count(char character) {
+        return IntStream.range(0, bytes.length)
+                .filter(at -> bytes[at] == character)
+                .count();
     }
 
     List<String> names() {
@@ -94,7 +96,7 @@ public final class Row {
     }
 
     /** The number of cells, without empty ones after the last column. */
-    int cells() {
+    public int cells() {
         return cells;
     }
 

@@ -44,6 +44,10 @@ final class Words {
 
     /** {@link TickFlags}, {@link #BOOK} or {@link #REFERENCE}. Some venues put the side or the order type here. */
     int kind(Row row) {
+        return layout.has(ColumnRole.KIND) ? namedKind(row) : TickFlags.TRADE;
+    }
+
+    private int namedKind(Row row) {
         return switch (word(row, ColumnRole.KIND)) {
             case "",
                     "trade",
@@ -86,15 +90,22 @@ final class Words {
 
     /** Whether the row is a trade that was cancelled, or the tape's record of a cancellation or correction. */
     boolean isBroken(Row row) {
-        return isSet(row, ColumnRole.CANCELLED)
-                || switch (word(row, ColumnRole.CORRECTION)) {
-                    case "", "0", "00", "1", "01" -> false;
-                    case "7", "07", "8", "08", "10", "11", "12" -> true;
-                    default -> throw unknown(row, ColumnRole.CORRECTION, "0, 1, 7, 8, 10, 11 and 12");
-                };
+        return isSet(row, ColumnRole.CANCELLED) || (layout.has(ColumnRole.CORRECTION) && isCorrection(row));
+    }
+
+    private boolean isCorrection(Row row) {
+        return switch (word(row, ColumnRole.CORRECTION)) {
+            case "", "0", "00", "1", "01" -> false;
+            case "7", "07", "8", "08", "10", "11", "12" -> true;
+            default -> throw unknown(row, ColumnRole.CORRECTION, "0, 1, 7, 8, 10, 11 and 12");
+        };
     }
 
     boolean isSet(Row row, ColumnRole role) {
+        return layout.has(role) && isTrue(row, role);
+    }
+
+    private boolean isTrue(Row row, ColumnRole role) {
         return switch (word(row, role)) {
             case "", "0", "false", "f", "no", "n" -> false;
             case "1", "true", "t", "yes", "y" -> true;
@@ -143,10 +154,9 @@ final class Words {
     }
 
     private int conditions(Row row) {
-        String mask = word(row, ColumnRole.CONDITION_MASK);
-        if (!mask.isEmpty()) {
+        if (!isNull(row, layout.column(ColumnRole.CONDITION_MASK))) {
             try {
-                return SaleConditions.ofMask(Integer.parseUnsignedInt(mask, 16));
+                return SaleConditions.ofMask(Integer.parseUnsignedInt(word(row, ColumnRole.CONDITION_MASK), 16));
             } catch (NumberFormatException invalid) {
                 throw unknown(row, ColumnRole.CONDITION_MASK, "hexadecimal numbers");
             }

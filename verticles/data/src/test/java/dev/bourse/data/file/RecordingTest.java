@@ -12,6 +12,7 @@ import dev.bourse.tables.DuckDb;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -274,6 +275,42 @@ final class RecordingTest {
 
         assertThat(reading.ticks).containsExactly(AT + " ABC 1.125 2");
         assertThat(reading.rejects).containsExactly("2 unknown_symbol: ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\n", "@,\"7\",1\n", "@,7\n", "@,7,1,\n", "@,7,1,1\n", "@,7 €,1\n", "@,7,1\r\n"})
+    void plainLinesAroundAnyOtherAreReadAsDuckDbReadsThem(String other) throws IOException {
+        String rows = ("@,1,2\n".repeat(3_000) + other + "@,x,1\n@,3,4").replace("@", AT);
+
+        Reading plain = read("", HEADER + rows);
+        Reading quoted = read("", HEADER.replace("time", "\"time\"") + rows);
+
+        assertThat(plain.ticks).isEqualTo(quoted.ticks).endsWith(AT + " ABC 3 4");
+        assertThat(plain.rejects).isEqualTo(quoted.rejects);
+    }
+
+    @Test
+    void twoSpacesAlignColumnsUnlessTheyAreAnEmptyCell() throws IOException {
+        assertThat(read("", "  time  price size\n@   10.5    2\n@      9  300\n".replace("@", AT)).ticks)
+                .containsExactly(AT + " ABC 10.5 2", AT + " ABC 9 300");
+        assertThat(read("", "time side price size\n@  10.5 2\n".replace("@", AT)).ticks)
+                .containsExactly(AT + " ABC 10.5 2");
+    }
+
+    @Test
+    void aBrokenTradeOfItchIsRemoved() throws IOException {
+        ByteBuffer itch = ByteBuffer.allocate(14 + 2 * 46 + 21);
+        itch.putShort((short) 12).put((byte) 'S').put(new byte[11]);
+        for (int match = 1; match <= 2; match++) {
+            itch.putShort((short) 44).put((byte) 'P').put(new byte[19]);
+            itch.putInt(100).put(bytes("ABC     ")).putInt(match * 10_000).putLong(match);
+        }
+        itch.putShort((short) 19).put((byte) 'B').put(new byte[10]).putLong(1);
+
+        Reading reading = Reading.of("--date 2025-03-04", Files.write(folder.resolve("itch"), itch.array()));
+
+        assertThat(reading.ticks).containsExactly("2025-03-04T05:00:00Z ABC 2 100");
+        assertThat(reading.rejects).isEmpty();
     }
 
     private Reading read(String option, String text) throws IOException {

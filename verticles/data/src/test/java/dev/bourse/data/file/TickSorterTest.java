@@ -13,14 +13,29 @@ import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Test;
 
 final class TickSorterTest {
     @Property(tries = 20)
     void runsOnDiskGiveTheOrderOfAStableSort(@ForAll long seed, @ForAll @IntRange(min = 50, max = 6_000) int runTicks)
             throws IOException {
         Random random = new Random(seed);
+        assertSorted(Stream.generate(() -> randomTick(random)).limit(5_000).toList(), runTicks);
+    }
+
+    @Test
+    void ticksThatArriveInOrderAreMergedWithEarlierOnesThatFollow() throws IOException {
+        Random random = new Random(1);
         List<FileTick> ticks =
-                Stream.generate(() -> randomTick(random)).limit(5_000).toList();
+                Stream.generate(() -> randomTick(random)).limit(60_000).toList();
+        for (int index = 0; index < ticks.size(); index++) {
+            ticks.get(index).nanos = index % 35_000;
+        }
+
+        assertSorted(ticks, 20_000);
+    }
+
+    private static void assertSorted(List<FileTick> ticks, int runTicks) throws IOException {
         List<List<Number>> merged = new ArrayList<>();
 
         try (TickSorter sorter = new TickSorter(runTicks)) {

@@ -11,6 +11,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -69,6 +70,21 @@ final class DigitsTest {
     })
     void invalidNumbersReturnTheirFault(String text, int decimals, String fault) {
         assertThat(read(text, decimals)).isEqualTo(FAULTS.get(fault));
+    }
+
+    @Test
+    void aWholeNumberHasOnlyDigitsInEachPlace() {
+        for (int length = 1; length <= 9; length++) {
+            byte[] digits = "x987654321".substring(0, length + 1).getBytes(StandardCharsets.US_ASCII);
+            assertThat(Digits.whole(digits, 1, digits.length)).isEqualTo(Long.parseLong("987654321", 0, length, 10));
+            for (int place = 1; place <= length; place++) {
+                for (byte other : new byte[] {'/', ':', ' ', 0, (byte) 0xb5, (byte) 0xcf}) {
+                    byte[] wrong = digits.clone();
+                    wrong[place] = other;
+                    assertThat(Digits.whole(wrong, 1, wrong.length)).isEqualTo(Digits.NOT_A_NUMBER);
+                }
+            }
+        }
     }
 
     @Property

@@ -54,7 +54,6 @@ final class ItchRecordsTest {
         message('P', 44, 0L, 'B', 5, "ABC     ", 17_000, 904L);
         message('Q', 40, 6L, "ABC     ", 18_000, 905L, 'O');
         message('Q', 40, 0L, "ABC     ", 18_000, 906L, 'O');
-        message('B', 19, 904L);
 
         FormatRun run = read();
 
@@ -66,8 +65,7 @@ final class ItchRecordsTest {
                         RecordVerdict.BOOK, 3L,
                         RecordVerdict.NOT_PRINTABLE, 1L,
                         RecordVerdict.UNKNOWN_ORDER, 1L,
-                        RecordVerdict.EMPTY_CROSS, 1L,
-                        RecordVerdict.BROKEN_TRADE, 1L));
+                        RecordVerdict.EMPTY_CROSS, 1L));
     }
 
     @Test

@@ -2,8 +2,6 @@ package dev.bourse.standalone.analyse;
 
 import dev.bourse.data.file.Recording;
 import dev.bourse.data.record.FeedReport;
-import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.data.record.TickSink;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.tables.TableFormat;
 import java.io.IOException;
@@ -97,8 +95,7 @@ public final class AnalyseCommand implements Callable<Integer> {
             double readSeconds = secondsSince(began);
             Analysis.Result result;
             try (Analysis analysis = analysis(directory, format, loaded, recording)) {
-                Recording.Cursor ticks = recording.from(0);
-                result = apply(ticks, analysis, () -> ticks.drop(RecordVerdict.NOT_APPLIED, StateReplay.REFUSAL));
+                result = analysis.run();
             }
             if (trades) {
                 TradesTable.write(recording, directory, format);
@@ -122,7 +119,7 @@ public final class AnalyseCommand implements Callable<Integer> {
         Path temporary = Files.createTempDirectory("bourse-analyse");
         try (Recording recording = sample.get();
                 Analysis analysis = analysis(temporary, TableFormat.CSV, loaded, recording)) {
-            apply(recording.from(0), analysis, () -> {});
+            analysis.run();
         } finally {
             for (String name : List.of("bars.csv", "states.csv", "signals.csv")) {
                 Files.deleteIfExists(temporary.resolve(name));
@@ -135,19 +132,6 @@ public final class AnalyseCommand implements Callable<Integer> {
     private Analysis analysis(Path into, TableFormat as, NamedEngines loaded, Recording recording) throws IOException {
 
         return new Analysis(into, as, new Partitions(partitions), options, loaded, recording);
-    }
-
-    private static Analysis.Result apply(Recording.Cursor ticks, Analysis analysis, Runnable refused)
-            throws IOException {
-        TickSink sink = (instrument, time, price, size, flags) -> {
-            if (!analysis.tick(instrument, time, price, size, flags)) {
-                refused.run();
-            }
-        };
-        while (ticks.next(sink)) {
-            // The analysis has the tick.
-        }
-        return analysis.finish();
     }
 
     private static double secondsSince(long nanos) {

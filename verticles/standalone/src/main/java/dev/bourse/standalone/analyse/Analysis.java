@@ -3,7 +3,6 @@ package dev.bourse.standalone.analyse;
 import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.engine.StateView;
 import dev.bourse.classification.evaluation.ReplayedEngines;
-import dev.bourse.classification.partition.ClassificationPartition;
 import dev.bourse.data.file.Recording;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.Signal;
@@ -13,7 +12,6 @@ import dev.bourse.state.instrument.StateRules;
 import dev.bourse.tables.TableFormat;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,12 +23,10 @@ import org.jspecify.annotations.Nullable;
 final class Analysis implements StateReplay.Listener, AutoCloseable {
     private static final long MINUTE = 60_000;
 
-    private final Partitions partitions;
     private final Recording recording;
     private final StateRules rules;
     private final StateReplay states;
-    private final ClassificationPartition[] classes;
-    private final StateView view = new StateView();
+    private final ClassifierThread classifier;
     private final @Nullable ReplayedEngines batched;
     private final long[] record;
     private final BarsTable barsTable;
@@ -50,24 +46,24 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
             NamedEngines named,
             Recording recording)
             throws IOException {
-        this.partitions = partitions;
         this.recording = recording;
         this.rules = options.rules();
         this.states = new StateReplay(partitions, options, named, recording.universe(), this);
         this.batched = named.direct().isPresent() ? null : named.replay(states, this::writeSignal);
         List<Engine> engines = named.direct().orElse(List.of());
-        this.classes = new ClassificationPartition[partitions.count()];
-        Arrays.setAll(classes, partition -> new ClassificationPartition(partitions, engines, rules.layout()));
+        engines.forEach(engine -> engine.require(rules.layout()));
         this.minuteEnds = new long[states.universe().nextId()];
         this.record = new long[rules.layout().stride()];
         this.barsTable = new BarsTable(directory, format, rules.bars());
         this.statesTable = new StatesTable(directory, format, rules.layout());
         this.signalsTable = new SignalsTable(directory, format, engines);
+        this.classifier = new ClassifierThread(engines, rules.layout(), signalsTable);
     }
 
-    /** Returns false if the state has refused the tick. */
-    boolean tick(int instrument, long time, long price, long size, int flags) {
-        return states.tick(instrument, time, price, size, flags);
+    /** Applies all ticks of the recording. */
+    Result run() throws IOException {
+        recording.replay(tick -> states.apply(tick, recording));
+        return finish();
     }
 
     @Override
@@ -82,7 +78,7 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
     @Override
     public void changed(Instrument instrument, long[] state) {
         if (batched == null) {
-            classes[partitions.of(instrument.id())].classify(instrument.id(), view.show(state, 0), signalsTable);
+            classifier.add(instrument, state);
         } else {
             batched.add(instrument, state);
         }
@@ -93,7 +89,7 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
     }
 
     /** Writes the last states and the remaining bars, sorted by symbol. */
-    Result finish() {
+    private Result finish() {
         Map<String, String> undefined = states.finish();
         if (batched != null) {
             batched.flush();
@@ -101,6 +97,7 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
         List<InstrumentState> all = states.states();
         all.forEach(this::writeState);
         all.forEach(state -> state.bars().forEach(barsTable));
+        classifier.finish();
         return new Result(barsTable.rows(), statesTable.rows(), signalsTable.rows(), states.estimates(), undefined);
     }
 
@@ -113,7 +110,6 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
                         Instrument.isDerived(instrument.symbol()) ? List.of() : recording.splits(instrument),
                         rules.bars().indicators(),
                         barsTable));
-        classes[partitions.of(instrument.id())].add(instrument);
     }
 
     private void writeState(InstrumentState state) {
@@ -127,7 +123,8 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
     public void close() throws IOException {
         try (barsTable;
                 statesTable;
-                signalsTable) {
+                signalsTable;
+                classifier) {
             // The statement closes all files, even if one of them fails.
         }
     }

@@ -1,5 +1,8 @@
 package dev.bourse.standalone.analyse;
 
+import dev.bourse.data.file.Recording;
+import dev.bourse.data.layout.FileTick;
+import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.Universe;
 import dev.bourse.shared.message.StateLayout;
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateReplay {
     /** Why a state refuses a tick of a file. */
-    public static final String REFUSAL = "a cancel finds no trade, or a value leaves the range of 64 bits";
+    private static final String REFUSAL = "a cancel finds no trade, or a value leaves the range of 64 bits";
 
     private static final long EPOCH = 1;
 
@@ -90,8 +93,16 @@ public final class StateReplay {
         return sequences[instrument];
     }
 
-    /** Returns false if the state has refused the tick. */
-    public boolean tick(int instrument, long time, long price, long size, int flags) {
+    /** Applies a tick of a recording. If the state refuses it, reports that there and returns false. */
+    public boolean apply(FileTick tick, Recording recording) {
+        boolean applied = tick(tick.instrument, tick.millis(), tick.price, tick.size, tick.flags);
+        if (!applied) {
+            recording.drop(tick, RecordVerdict.NOT_APPLIED, REFUSAL);
+        }
+        return applied;
+    }
+
+    private boolean tick(int instrument, long time, long price, long size, int flags) {
         derived.advance(time);
         StatePartition partition = states[partitions.of(instrument)];
         InstrumentState state = byId[instrument];

@@ -5,8 +5,7 @@ import dev.bourse.backtest.BacktestResult;
 import dev.bourse.backtest.report.ReportPage;
 import dev.bourse.classification.evaluation.ReplayedEngines;
 import dev.bourse.data.file.Recording;
-import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.data.record.TickSink;
+import dev.bourse.data.layout.FileTick;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.Signal;
 import dev.bourse.shared.message.StateColumns;
@@ -67,23 +66,21 @@ final class SignalReplay implements StateReplay.Listener {
     }
 
     BacktestResult run() throws IOException {
-        Recording.Cursor cursor = recording.from(0);
-        TickSink sink = (id, time, price, size, flags) -> {
-            last = null;
-            if (states.tick(id, time, price, size, flags)) {
-                Instrument instrument = recording.universe().byId(id).orElseThrow();
-                ticks.add(new Tick(instrument, states.sequence(id), time, price, size, flags, last));
-            } else {
-                cursor.drop(RecordVerdict.NOT_APPLIED, StateReplay.REFUSAL);
-            }
-        };
-        while (cursor.next(sink)) {
-            if (ticks.size() == MAX_WAITING) {
-                trade();
-            }
-        }
+        recording.replay(this::apply);
         trade();
         return backtest.finish();
+    }
+
+    private void apply(FileTick tick) {
+        last = null;
+        if (states.apply(tick, recording)) {
+            Instrument instrument = recording.universe().byId(tick.instrument).orElseThrow();
+            long sequence = states.sequence(tick.instrument);
+            ticks.add(new Tick(instrument, sequence, tick.millis(), tick.price, tick.size, tick.flags, last));
+        }
+        if (ticks.size() == MAX_WAITING) {
+            trade();
+        }
     }
 
     @Override

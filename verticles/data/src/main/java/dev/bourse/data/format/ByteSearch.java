@@ -1,0 +1,72 @@
+package dev.bourse.data.format;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+
+/** Searches and parses short texts, eight bytes at a time. */
+public final class ByteSearch {
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long EACH_BYTE = 0x0101010101010101L;
+    private static final long LOW_BITS = EACH_BYTE * 0x7f;
+
+    private ByteSearch() {}
+
+    /** The first place of a character of ASCII in {@code bytes[from, to)}, or {@code to} if it is not there. */
+    public static int find(byte[] bytes, int from, int to, char wanted) {
+        for (int at = from; at < to; at += Long.BYTES) {
+            long marks = marks(bytes, at, to, wanted);
+            if (marks != 0) {
+                return at + first(marks);
+            }
+        }
+        return to;
+    }
+
+    /** A bit for each of the next eight bytes before {@code to} that is the wanted character, which is not 0. */
+    static long marks(byte[] bytes, int at, int to, char wanted) {
+        return zeros(word(bytes, at, to) ^ (EACH_BYTE * wanted));
+    }
+
+    /** A bit for each of the next eight bytes that is below the space. */
+    public static long controlMarks(byte[] bytes, int at) {
+        return zeros(word(bytes, at, bytes.length) & ~(EACH_BYTE * 0x1f)) & lowBytes(bytes.length - at);
+    }
+
+    /** The distance to the first byte with a mark. */
+    public static int first(long marks) {
+        return Long.numberOfTrailingZeros(marks) >>> 3;
+    }
+
+    /** The value of 1 to 8 digits, or -1 for any other text. */
+    static long digits(byte[] bytes, int from, int to) {
+        if (to <= from || to - from > Long.BYTES) {
+            return -1;
+        }
+        long digits = (word(bytes, from, to) ^ (EACH_BYTE * '0')) << (Long.SIZE - (to - from) * Byte.SIZE);
+        if (((digits | (digits + EACH_BYTE * 6)) & ~(EACH_BYTE * 0x0f)) != 0) {
+            return -1;
+        }
+        long pairs = (digits * 10 + (digits >>> 8)) & 0x00ff_00ff_00ff_00ffL;
+        long fours = (pairs * 100 + (pairs >>> 16)) & 0x0000_ffff_0000_ffffL;
+        return (fours * 10_000 + (fours >>> 32)) & 0xffff_ffffL;
+    }
+
+    private static long zeros(long word) {
+        return ~(((word & LOW_BITS) + LOW_BITS) | word | LOW_BITS);
+    }
+
+    /** The first 1 to 8 bytes of {@code bytes[from, to)}, from the lowest bits on. */
+    private static long word(byte[] bytes, int from, int to) {
+        int start = Math.min(from, bytes.length - Long.BYTES);
+        long word = start < 0
+                ? (long) WORDS.get(Arrays.copyOfRange(bytes, from, from + Long.BYTES), 0)
+                : (long) WORDS.get(bytes, start) >>> ((from - start) * Byte.SIZE);
+        return word & lowBytes(to - from);
+    }
+
+    private static long lowBytes(int count) {
+        return -1L >>> (Math.max(0, Long.BYTES - count) * Byte.SIZE);
+    }
+}

@@ -1,0 +1,64 @@
+package dev.bourse.standalone.analyse;
+
+import dev.bourse.classification.engine.Engine;
+import dev.bourse.classification.engine.StateView;
+import dev.bourse.classification.partition.ClassListener;
+import dev.bourse.classification.partition.ClassificationPartition;
+import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.StateLayout;
+import dev.bourse.shared.partition.Partitions;
+import dev.bourse.tables.BatchRelay;
+import java.util.List;
+
+/** Classifies states in their order on a second thread, while the calling thread computes the next ones. */
+final class ClassifierThread implements AutoCloseable {
+    private static final int BATCH_STATES = 1_024;
+
+    private final ClassificationPartition classes;
+    private final ClassListener listener;
+    private final int stride;
+    private final BatchRelay<States> relay = new BatchRelay<>("classifier", States::new, this::classify);
+    private States filling;
+
+    private final class States {
+        private final Instrument[] instruments = new Instrument[BATCH_STATES];
+        private final long[] records = new long[BATCH_STATES * stride];
+        private int size;
+    }
+
+    /** @param listener is called on the second thread */
+    ClassifierThread(List<Engine> engines, StateLayout layout, ClassListener listener) {
+        this.classes = new ClassificationPartition(new Partitions(1), engines, layout);
+        this.listener = listener;
+        this.stride = layout.stride();
+        this.filling = new States();
+    }
+
+    void add(Instrument instrument, long[] record) {
+        System.arraycopy(record, 0, filling.records, filling.size * stride, stride);
+        filling.instruments[filling.size++] = instrument;
+        if (filling.size == BATCH_STATES) {
+            filling = relay.exchange(filling);
+        }
+    }
+
+    /** Waits until the listener has the signals of all states. */
+    void finish() {
+        relay.finish(filling);
+    }
+
+    private void classify(States states) {
+        StateView view = new StateView();
+        for (int index = 0; index < states.size; index++) {
+            Instrument instrument = states.instruments[index];
+            classes.add(instrument);
+            classes.classify(instrument.id(), view.show(states.records, index * stride), listener);
+        }
+        states.size = 0;
+    }
+
+    @Override
+    public void close() {
+        relay.close();
+    }
+}
