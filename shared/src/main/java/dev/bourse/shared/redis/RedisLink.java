@@ -3,6 +3,7 @@ package dev.bourse.shared.redis;
 import dev.bourse.shared.flow.Backoff;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisConnection;
@@ -149,8 +150,13 @@ public final class RedisLink {
                 });
     }
 
+    /** A link also ends with its Vert.x, which closes all connections. That is no failure of Redis. */
+    private boolean isClosed() {
+        return closed || ((VertxInternal) vertx).closeFuture().isClosed();
+    }
+
     private void connect() {
-        if (closed) {
+        if (isClosed()) {
             return;
         }
         Redis client = Redis.createClient(vertx, address.options());
@@ -179,13 +185,13 @@ public final class RedisLink {
         connections.incrementAndGet();
         open.set(next);
         LOG.info("connected to Redis at {}", address);
-        if (closed) {
+        if (isClosed()) {
             close();
         }
     }
 
     private void failed(Throwable failure) {
-        if (closed) {
+        if (isClosed()) {
             return;
         }
         problem = failure;
@@ -197,7 +203,7 @@ public final class RedisLink {
     }
 
     private void lost(Open broken, String why) {
-        if (open.compareAndSet(broken, null) && !closed) {
+        if (open.compareAndSet(broken, null) && !isClosed()) {
             LOG.warn("lost the connection to Redis at {}: {}", address, why);
             broken.client().close();
             vertx.runOnContext(again -> connect());
