@@ -111,6 +111,11 @@ class ArchitectureTest {
     }
 
     @Test
+    void largeRecordsAreBuiltByName() {
+        rules.largeRecordsAreBuiltByName().check(CLASSES);
+    }
+
+    @Test
     void noPackageCycles() {
         rules.noPackageCycles().check(CLASSES);
     }

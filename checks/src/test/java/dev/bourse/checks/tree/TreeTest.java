@@ -10,9 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,6 +77,18 @@ class TreeTest {
     void ordinaryPathsAndAddressesAreAllowed() {
         String text = "GET /v1/home/x, https://checkstyle.org, /etc/bourse, worker/root/work";
         assertThat(TreeFindings.in("a.txt", text)).isEmpty();
+    }
+
+    @Test
+    void eachTopLevelTypeNameExistsOnce() throws IOException {
+        Map<String, List<Path>> byName = Repository.files().stream()
+                .filter(file -> file.toString().endsWith(".java") && !file.endsWith("package-info.java"))
+                .collect(Collectors.groupingBy(file -> String.valueOf(file.getFileName())));
+
+        assertThat(byName.values())
+                .isNotEmpty()
+                .filteredOn(files -> files.size() > 1)
+                .isEmpty();
     }
 
     @Test

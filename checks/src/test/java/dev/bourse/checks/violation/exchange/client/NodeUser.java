@@ -1,5 +1,5 @@
 package dev.bourse.checks.violation.exchange.client;
 
-import dev.bourse.checks.violation.exchange.sequencer.Node;
+import dev.bourse.checks.violation.exchange.sequencer.NodePart;
 
-public record NodeUser(Node node) {}
+public record NodeUser(NodePart node) {}

@@ -99,7 +99,7 @@ final class AllocationCommands {
                     && allocation.lots == command.quantity();
             return same ? RejectReason.ALLOCATION_REPEATED : RejectReason.DUPLICATE_REFERENCE;
         }
-        Instrument instrument = state.instruments.find(command.instrumentId());
+        CoreInstrument instrument = state.instruments.find(command.instrumentId());
         if (instrument == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
@@ -226,7 +226,7 @@ final class AllocationCommands {
         return accounts.find(allocation.accountId);
     }
 
-    private Instrument instrument() {
+    private CoreInstrument instrument() {
         return state.instruments.get(allocation.instrumentId);
     }
 }

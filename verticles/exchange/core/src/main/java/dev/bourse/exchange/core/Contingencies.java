@@ -37,13 +37,13 @@ final class Contingencies {
     }
 
     /** Call it after each call of a book that can cause trades. */
-    void follow(Instrument instrument) {
+    void follow(CoreInstrument instrument) {
         if (instrument.hasTriggers()) {
             followAll(instrument);
         }
     }
 
-    private void followAll(Instrument instrument) {
+    private void followAll(CoreInstrument instrument) {
         PriceTriggers triggers = instrument.triggers();
         long low = Long.MAX_VALUE;
         long high = Long.MIN_VALUE;
@@ -67,7 +67,7 @@ final class Contingencies {
         }
     }
 
-    private void triggerStopLegs(Instrument instrument) {
+    private void triggerStopLegs(CoreInstrument instrument) {
         PriceTriggers triggers = instrument.triggers();
         long low = triggers.low;
         long high = triggers.high;
@@ -80,7 +80,7 @@ final class Contingencies {
         }
     }
 
-    private void moveTrailingStops(Instrument instrument, long low, long high) {
+    private void moveTrailingStops(CoreInstrument instrument, long low, long high) {
         PriceTriggers triggers = instrument.triggers();
         while (isDue(instrument.book, triggers.trailingSells, high)) {
             trail(instrument, triggers.trailingSells.first(), high);
@@ -94,7 +94,7 @@ final class Contingencies {
         return queue.firstKey() <= key && book.phase() == Phase.CONTINUOUS;
     }
 
-    private void switchLegs(Instrument instrument, ContingentOrder order) {
+    private void switchLegs(CoreInstrument instrument, ContingentOrder order) {
         instrument.book.find(order.id, terms);
         long stopPrice = order.options.ocoStopPrice;
         long limit = order.options.ocoLimitPrice;
@@ -104,7 +104,7 @@ final class Contingencies {
     }
 
     /** Moves the stop price and the limit. The limit of a buy only falls, so it never needs more money. */
-    private void trail(Instrument instrument, ContingentOrder order, long bestPrice) {
+    private void trail(CoreInstrument instrument, ContingentOrder order, long bestPrice) {
         instrument.book.find(order.id, terms);
         instrument.triggers().awaitBetter(order, bestPrice);
         long stopPrice = order.options.trailingStop(order.buy, bestPrice);
@@ -117,7 +117,7 @@ final class Contingencies {
         instrument.book.replace(order.id, order.accountId, limit, terms.filled + terms.remaining, stopPrice);
     }
 
-    private void protect(Instrument instrument, ContingentOrder bracket) {
+    private void protect(CoreInstrument instrument, ContingentOrder bracket) {
         long lots = bracket.unprotected;
         long exitId = bracket.exitId;
         int open = state.orders.find(exitId);
@@ -135,7 +135,7 @@ final class Contingencies {
     }
 
     /** Risk limits do not apply, because the order only sells what was just bought. */
-    private void placeExit(Instrument instrument, ContingentOrder bracket) {
+    private void placeExit(CoreInstrument instrument, ContingentOrder bracket) {
         OptionFields prices = bracket.options;
         boolean rests = prices.takeProfitPrice != 0;
         exit.accountId = bracket.accountId;

@@ -33,7 +33,7 @@ final class ContingentOrders {
         return Objects.requireNonNull(byNumber.get(number));
     }
 
-    void accepted(Instrument instrument, int number, OptionFields options) {
+    void accepted(CoreInstrument instrument, int number, OptionFields options) {
         ContingentOrder order = add(instrument, number);
         order.options.set(options);
         if (options.isOco()) {
@@ -54,7 +54,7 @@ final class ContingentOrders {
         }
     }
 
-    void replaced(Instrument instrument, int number, long stopPrice) {
+    void replaced(CoreInstrument instrument, int number, long stopPrice) {
         ContingentOrder order = get(number);
         if (order.options.isOco()) {
             order.options.ocoLimitPrice = order.options.ocoLimitAt(stopPrice);
@@ -64,7 +64,7 @@ final class ContingentOrders {
     }
 
     /** Removes the options that only apply until the stop price is reached. */
-    void triggered(Instrument instrument, int number) {
+    void triggered(CoreInstrument instrument, int number) {
         ContingentOrder order = get(number);
         instrument.triggers().queueOf(order).remove(order);
         order.options.ocoStopPrice = 0;
@@ -73,7 +73,7 @@ final class ContingentOrders {
         order.options.trailingBps = 0;
     }
 
-    void ended(Instrument instrument, int number) {
+    void ended(CoreInstrument instrument, int number) {
         ContingentOrder order = Objects.requireNonNull(byNumber.remove(number));
         instrument.triggers().queueOf(order).remove(order);
         instrument.triggers().orders--;
@@ -117,7 +117,7 @@ final class ContingentOrders {
         int count = in.getInt("orders with options", 0, records.count());
         for (int i = 0; i < count; i++) {
             int number = in.getInt("number of an order", 0, records.end() - 1);
-            Instrument instrument = instruments.get(records.instrumentId(number));
+            CoreInstrument instrument = instruments.get(records.instrumentId(number));
             ContingentOrder order = add(instrument, number);
             order.options.set(OrderOptions.load(in));
             order.exitId = in.getLong();
@@ -127,7 +127,7 @@ final class ContingentOrders {
         }
     }
 
-    private ContingentOrder add(Instrument instrument, int number) {
+    private ContingentOrder add(CoreInstrument instrument, int number) {
         ContingentOrder order = unused.isEmpty() ? new ContingentOrder() : unused.pop();
         order.id = records.orderId(number);
         order.accountId = records.accountId(number);

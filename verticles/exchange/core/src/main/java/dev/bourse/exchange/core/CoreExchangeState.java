@@ -92,7 +92,7 @@ final class CoreExchangeState implements ExchangeState {
         return Phase.get((short) phase.code());
     }
 
-    private ExchangeInstrument instrument(Instrument of) {
+    private ExchangeInstrument instrument(CoreInstrument of) {
         long last = of.book.lastPrice();
         long market = of.book.guard().market();
         ExchangeInstrument.Builder instrument = new ExchangeInstrument.Builder();
@@ -111,7 +111,7 @@ final class CoreExchangeState implements ExchangeState {
         return instrument.build();
     }
 
-    private InstrumentRules rules(Instrument of) {
+    private InstrumentRules rules(CoreInstrument of) {
         long reference = of.book.guard().reference();
         InstrumentRules.Builder rules = new InstrumentRules.Builder();
         rules.instrument = of.id;

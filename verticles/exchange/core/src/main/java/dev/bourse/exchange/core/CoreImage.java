@@ -74,7 +74,7 @@ final class CoreImage {
         state.phases.load(in);
         int instruments = in.getInt("instruments", 0, Instruments.MAX_ID);
         for (int i = 0; i < instruments; i++) {
-            Instrument loaded = loadInstrument(in);
+            CoreInstrument loaded = loadInstrument(in);
             state.instruments.add(loaded);
             state.phases.loaded(loaded);
         }
@@ -82,7 +82,7 @@ final class CoreImage {
         state.cancelTimers.load(in);
     }
 
-    private void saveInstrument(Instrument instrument, StateWriter out) {
+    private void saveInstrument(CoreInstrument instrument, StateWriter out) {
         out.putLong(instrument.id);
         out.putLong(instrument.marketId);
         out.putLong(instrument.baseAssetId);
@@ -119,12 +119,12 @@ final class CoreImage {
         }
     }
 
-    private Instrument loadInstrument(StateReader in) {
+    private CoreInstrument loadInstrument(StateReader in) {
         int id = in.getInt("instrument", 1, Instruments.MAX_ID);
         int marketId = in.getInt("market", 0, state.markets.count() - 1);
         int baseAssetId = in.getInt("base asset", 1, Integer.MAX_VALUE);
         int quoteAssetId = in.getInt("quote asset", 1, Integer.MAX_VALUE);
-        Instrument instrument = new Instrument(
+        CoreInstrument instrument = new CoreInstrument(
                 id,
                 marketId,
                 baseAssetId,

@@ -23,7 +23,7 @@ final class CoreState {
     final RiskRules rules = new RiskRules(accounts, accountLimits, exposures, capacities);
     final Instruments instruments = new Instruments();
     final ClientIds clientOrderIds;
-    final Transfers transfers;
+    final CoreTransfers transfers;
     final Firms firms = new Firms(this);
     final FirmRisk firmRisk = new FirmRisk(this);
     final BlockTrades blockTrades = new BlockTrades();
@@ -42,7 +42,7 @@ final class CoreState {
 
     CoreState(int expectedOrders, int keptIds) {
         clientOrderIds = new ClientIds(numbering, 0, keptIds);
-        transfers = new Transfers(numbering, keptIds);
+        transfers = new CoreTransfers(numbering, keptIds);
         allocations = new AllocationRecords(numbering, keptIds);
         store = OrderStore.numbered(expectedOrders, OrderRecords.NUMBER_BITS);
         orders = new OrderRecords(accounts, clientOrderIds, store, expectedOrders);
@@ -80,7 +80,7 @@ final class CoreState {
     }
 
     /** Returns the exposure of an account or a firm in an instrument, and creates it if it is new. */
-    int exposure(int account, Instrument instrument) {
+    int exposure(int account, CoreInstrument instrument) {
         int firm = accounts.firm(account);
         return exposures.add(
                 accounts.accountId(account),

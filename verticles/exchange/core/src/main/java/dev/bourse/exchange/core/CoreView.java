@@ -51,7 +51,7 @@ public final class CoreView {
 
     /** Returns an instrument's symbol. */
     public String instrumentSymbol(int instrumentId) {
-        Instrument instrument = state.instruments.get(instrumentId);
+        CoreInstrument instrument = state.instruments.get(instrumentId);
         return symbol(instrument.symbolFirst, instrument.symbolLast);
     }
 

@@ -22,7 +22,7 @@ final class DryRun {
     }
 
     /** Returns why the book would reject the order, or NULL_VAL after it has written the outputs. */
-    RejectReason run(Instrument instrument, OrderRequest request, long held) {
+    RejectReason run(CoreInstrument instrument, OrderRequest request, long held) {
         BookPreview book = instrument.book.preview();
         RejectReason reason = ProtocolReasons.of(book.check(request));
         if (reason != RejectReason.NULL_VAL) {

@@ -18,12 +18,12 @@ final class FirmRisk {
         this.state = state;
     }
 
-    RejectReason checkNew(int firm, Instrument instrument, boolean buy, long lots, long value) {
+    RejectReason checkNew(int firm, CoreInstrument instrument, boolean buy, long lots, long value) {
         RejectReason reason = state.rules.checkOpenOrders(firm);
         return reason == RejectReason.NULL_VAL ? checkChange(firm, instrument, buy, lots, value, lots) : ofFirm(reason);
     }
 
-    RejectReason checkChange(int firm, Instrument instrument, boolean buy, long lots, long value, long moreLots) {
+    RejectReason checkChange(int firm, CoreInstrument instrument, boolean buy, long lots, long value, long moreLots) {
         RejectReason reason = state.rules.checkSize(firm, unlimited, lots, value);
         if (reason == RejectReason.NULL_VAL) {
             reason = state.rules.checkRate(firm, state.numbering.timestamp);
@@ -34,7 +34,7 @@ final class FirmRisk {
     }
 
     /** Checks the position and the day's volume of a firm or of one account. */
-    RejectReason checkExposure(int account, Instrument instrument, boolean buy, long moreLots) {
+    RejectReason checkExposure(int account, CoreInstrument instrument, boolean buy, long moreLots) {
         int exposure = state.exposures.find(state.accounts.accountId(account), instrument.holding);
         long owned = instrument.lots(state.balances.total(state.balances.find(account, instrument.baseAssetId)));
         return state.accounts.isFirm(account)
@@ -43,7 +43,7 @@ final class FirmRisk {
     }
 
     /** Adds an execution to the sums of the order's firm. */
-    void traded(Instrument instrument, int order, long lots, long value, long fee) {
+    void traded(CoreInstrument instrument, int order, long lots, long value, long fee) {
         boolean buy = state.orders.isBuy(order);
         int sum = state.exposures.ofFirm(state.orders.exposure(order));
         state.exposures.trade(sum, buy, lots);
@@ -55,7 +55,7 @@ final class FirmRisk {
     }
 
     /** Returns the limit of an account or of its firm that caused a rejection, or 0 for other reasons. */
-    long limit(RejectReason reason, int account, Instrument instrument) {
+    long limit(RejectReason reason, int account, CoreInstrument instrument) {
         int firm = state.accounts.firm(account);
         return switch (reason) {
             case FIRM_MAX_ORDER_QUANTITY -> state.rules.limit(RejectReason.MAX_ORDER_QUANTITY, firm, unlimited);

@@ -93,7 +93,7 @@ final class IncomingOrder {
      * Creates the record of the new order and returns its number. Also counts the order for its account and adds its
      * expiry time.
      */
-    int record(CoreState state, Instrument instrument) {
+    int record(CoreState state, CoreInstrument instrument) {
         OrderIntent order = intent;
         int known = exposure;
         if (known == Exposures.NONE) {

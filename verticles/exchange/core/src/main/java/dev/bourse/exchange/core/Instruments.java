@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
 final class Instruments {
     static final int MAX_ID = 65_535;
 
-    private @Nullable Instrument[] byId = new @Nullable Instrument[64];
-    private Instrument[] added = {};
+    private @Nullable CoreInstrument[] byId = new @Nullable CoreInstrument[64];
+    private CoreInstrument[] added = {};
 
     @Nullable
-    Instrument find(int instrumentId) {
+    CoreInstrument find(int instrumentId) {
         return instrumentId < 0 || instrumentId >= byId.length ? null : byId[instrumentId];
     }
 
     /** Returns an instrument that must exist, for example because an open order refers to it. */
-    Instrument get(int instrumentId) {
-        Instrument found = byId[instrumentId];
+    CoreInstrument get(int instrumentId) {
+        CoreInstrument found = byId[instrumentId];
         if (found == null) {
             throw new IllegalStateException("instrument " + instrumentId + " does not exist");
         }
@@ -32,7 +32,7 @@ final class Instruments {
     }
 
     /** Returns the instrument with this index. Indexes start at 0, in the order in which instruments were added. */
-    Instrument at(int index) {
+    CoreInstrument at(int index) {
         return added[index];
     }
 
@@ -50,7 +50,7 @@ final class Instruments {
      * has.
      */
     int holding(int instrumentId, int baseAssetId) {
-        for (Instrument instrument : added) {
+        for (CoreInstrument instrument : added) {
             if (instrument.baseAssetId == baseAssetId) {
                 return Integer.MIN_VALUE | instrumentId;
             }
@@ -61,7 +61,7 @@ final class Instruments {
     /** Returns the parts of the keys of holdings that belong to the instruments of a market. */
     BitSet holdingsOf(int marketId) {
         BitSet holdings = new BitSet(2 * (MAX_ID + 1));
-        for (Instrument instrument : added) {
+        for (CoreInstrument instrument : added) {
             if (instrument.marketId == marketId) {
                 holdings.set(Exposures.number(instrument.holding));
             }
@@ -71,7 +71,7 @@ final class Instruments {
 
     /** Returns whether an instrument has this symbol, including delisted ones. */
     boolean hasSymbol(long first, long last) {
-        for (Instrument instrument : added) {
+        for (CoreInstrument instrument : added) {
             if (instrument.symbolFirst == first && instrument.symbolLast == last) {
                 return true;
             }
@@ -79,7 +79,7 @@ final class Instruments {
         return false;
     }
 
-    void add(Instrument instrument) {
+    void add(CoreInstrument instrument) {
         if (instrument.id >= byId.length) {
             byId = Arrays.copyOf(byId, Integer.highestOneBit(instrument.id) * 2);
         }
@@ -89,7 +89,7 @@ final class Instruments {
     }
 
     void clear() {
-        byId = new @Nullable Instrument[64];
-        added = new Instrument[] {};
+        byId = new @Nullable CoreInstrument[64];
+        added = new CoreInstrument[] {};
     }
 }

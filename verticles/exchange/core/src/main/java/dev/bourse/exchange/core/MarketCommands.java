@@ -68,7 +68,7 @@ final class MarketCommands {
             return reason;
         }
         int symbolAt = command.offset() + AddInstrumentDecoder.symbolEncodingOffset();
-        Instrument instrument = new Instrument(
+        CoreInstrument instrument = new CoreInstrument(
                 command.instrumentId(),
                 command.marketId(),
                 command.baseAssetId(),
@@ -95,7 +95,7 @@ final class MarketCommands {
     }
 
     RejectReason setLimits(SetInstrumentLimitsDecoder command, CommandSubject subject) {
-        Instrument instrument = find(command.instrumentId(), subject);
+        CoreInstrument instrument = find(command.instrumentId(), subject);
         if (instrument == null) {
             return notFoundReason(subject);
         }
@@ -132,7 +132,7 @@ final class MarketCommands {
     }
 
     RejectReason setFees(SetFeesDecoder command, CommandSubject subject) {
-        Instrument instrument = find(command.instrumentId(), subject);
+        CoreInstrument instrument = find(command.instrumentId(), subject);
         if (instrument == null) {
             return notFoundReason(subject);
         }
@@ -150,7 +150,7 @@ final class MarketCommands {
     }
 
     RejectReason setMatchingPolicy(SetMatchingPolicyDecoder command, CommandSubject subject) {
-        Instrument instrument = find(command.instrumentId(), subject);
+        CoreInstrument instrument = find(command.instrumentId(), subject);
         if (instrument == null) {
             return notFoundReason(subject);
         }
@@ -163,7 +163,7 @@ final class MarketCommands {
     }
 
     RejectReason setPriceBands(SetPriceBandsDecoder command, CommandSubject subject) {
-        Instrument instrument = find(command.instrumentId(), subject);
+        CoreInstrument instrument = find(command.instrumentId(), subject);
         if (instrument == null) {
             return notFoundReason(subject);
         }
@@ -188,7 +188,7 @@ final class MarketCommands {
     }
 
     RejectReason changePhase(ChangePhaseDecoder command, CommandSubject subject) {
-        Instrument instrument = find(command.instrumentId(), subject);
+        CoreInstrument instrument = find(command.instrumentId(), subject);
         if (instrument == null) {
             return notFoundReason(subject);
         }
@@ -210,7 +210,7 @@ final class MarketCommands {
     }
 
     RejectReason hashBook(HashBookDecoder command, CommandSubject subject) {
-        Instrument instrument = find(command.instrumentId(), subject);
+        CoreInstrument instrument = find(command.instrumentId(), subject);
         if (instrument == null) {
             return notFoundReason(subject);
         }
@@ -219,7 +219,7 @@ final class MarketCommands {
     }
 
     RejectReason delist(DelistInstrumentDecoder command, CommandSubject subject) {
-        Instrument instrument = find(command.instrumentId(), subject);
+        CoreInstrument instrument = find(command.instrumentId(), subject);
         if (instrument == null) {
             return notFoundReason(subject);
         }
@@ -228,9 +228,9 @@ final class MarketCommands {
     }
 
     /** Returns an instrument that can be changed, or null if it does not exist or is delisted. */
-    private @Nullable Instrument find(int instrumentId, CommandSubject subject) {
+    private @Nullable CoreInstrument find(int instrumentId, CommandSubject subject) {
         subject.set(0, instrumentId, 0);
-        Instrument instrument = state.instruments.find(instrumentId);
+        CoreInstrument instrument = state.instruments.find(instrumentId);
         return instrument == null || instrument.delisted ? null : instrument;
     }
 

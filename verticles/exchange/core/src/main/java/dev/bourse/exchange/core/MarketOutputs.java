@@ -55,7 +55,7 @@ final class MarketOutputs {
         numbering.send(AssetAddedEncoder.BLOCK_LENGTH);
     }
 
-    void instrumentAdded(Instrument instrument) {
+    void instrumentAdded(CoreInstrument instrument) {
         instrumentAdded
                 .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
                 .outputNumber(numbering.next())
@@ -113,7 +113,7 @@ final class MarketOutputs {
         numbering.send(MatchingPolicySetEncoder.BLOCK_LENGTH);
     }
 
-    void feesSet(Instrument instrument, int oldMakerFeeBps, int oldTakerFeeBps) {
+    void feesSet(CoreInstrument instrument, int oldMakerFeeBps, int oldTakerFeeBps) {
         feesSet.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
                 .outputNumber(numbering.next())
                 .commandNumber(numbering.commandNumber)
@@ -128,7 +128,7 @@ final class MarketOutputs {
     }
 
     /** Writes a change of the reference price that no command requested. */
-    void bandsSet(Instrument instrument, long oldReferencePrice) {
+    void bandsSet(CoreInstrument instrument, long oldReferencePrice) {
         bandsSet(
                 instrument,
                 instrument.book.guard().band(),
@@ -136,7 +136,7 @@ final class MarketOutputs {
                 oldReferencePrice);
     }
 
-    void bandsSet(Instrument instrument, int oldBandBps, int oldCollarBps, long oldReferencePrice) {
+    void bandsSet(CoreInstrument instrument, int oldBandBps, int oldCollarBps, long oldReferencePrice) {
         long reference = instrument.book.guard().reference();
         long market = instrument.book.guard().market();
         bandsSet.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
@@ -194,7 +194,7 @@ final class MarketOutputs {
         numbering.send(InstrumentDelistedEncoder.BLOCK_LENGTH);
     }
 
-    void bookHashed(Instrument instrument) {
+    void bookHashed(CoreInstrument instrument) {
         bookHashed
                 .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
                 .outputNumber(numbering.next())

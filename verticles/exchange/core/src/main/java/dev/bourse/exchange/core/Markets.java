@@ -65,7 +65,7 @@ final class Markets {
     }
 
     /** Notes that an instrument has left phase CLOSED. */
-    void phaseChanged(Instrument instrument, Phase to) {
+    void phaseChanged(CoreInstrument instrument, Phase to) {
         if (to != Phase.CLOSED) {
             markets[instrument.marketId].opened = true;
         }
@@ -231,7 +231,7 @@ final class Markets {
         outputs.dayEnded(market, massCancels.endDay(market.id));
         market.opened = false;
         for (int i = 0; i < state.instruments.count(); i++) {
-            Instrument instrument = state.instruments.at(i);
+            CoreInstrument instrument = state.instruments.at(i);
             market.opened |= instrument.marketId == market.id && instrument.book.phase() != Phase.CLOSED;
         }
     }
@@ -239,7 +239,7 @@ final class Markets {
     private void enter(Market market, Phase phase) {
         market.phase = phase;
         for (int i = 0; i < state.instruments.count(); i++) {
-            Instrument instrument = state.instruments.at(i);
+            CoreInstrument instrument = state.instruments.at(i);
             if (instrument.marketId == market.id) {
                 state.phases.schedule(instrument, phase);
             }

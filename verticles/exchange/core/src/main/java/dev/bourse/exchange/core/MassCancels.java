@@ -46,7 +46,7 @@ final class MassCancels {
 
     RejectReason ofInstrument(CancelAllOfInstrumentDecoder command, CommandSubject subject) {
         subject.set(0, command.instrumentId(), 0);
-        Instrument instrument = state.instruments.find(command.instrumentId());
+        CoreInstrument instrument = state.instruments.find(command.instrumentId());
         if (instrument == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
@@ -110,7 +110,7 @@ final class MassCancels {
         }
         state.exposures.endDay(state.instruments.holdingsOf(marketId));
         for (int i = 0; i < state.instruments.count(); i++) {
-            Instrument instrument = state.instruments.at(i);
+            CoreInstrument instrument = state.instruments.at(i);
             if (instrument.marketId == marketId) {
                 state.settlement.begin(instrument);
                 instrument.book.guard().moveReferenceToMarket();
@@ -143,7 +143,7 @@ final class MassCancels {
     }
 
     private void cancel(int order, CancelReason reason) {
-        Instrument instrument = state.instruments.get(orders.instrumentId(order));
+        CoreInstrument instrument = state.instruments.get(orders.instrumentId(order));
         state.settlement.begin(instrument, reason);
         instrument.book.cancel(orders.orderId(order), orders.accountId(order));
     }

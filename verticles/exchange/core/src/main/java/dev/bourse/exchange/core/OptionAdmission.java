@@ -23,7 +23,7 @@ final class OptionAdmission {
     }
 
     /** Completes the order and its request. Returns the reason for a rejection, or NULL_VAL. */
-    RejectReason complete(OrderIntent order, Instrument instrument, OrderRequest request) {
+    RejectReason complete(OrderIntent order, CoreInstrument instrument, OrderRequest request) {
         OptionFields options = order.options;
         if (options.connectionId != 0 && !state.cancelTimers.isRunning(order.accountId, options.connectionId)) {
             return RejectReason.CONNECTION_EXPIRED;
@@ -50,7 +50,7 @@ final class OptionAdmission {
      * Returns why the exit order of a bracket is too large, or NULL_VAL. Check it last. The quantity can come from the
      * book, and an order that cannot trade anyway must not reveal iceberg orders.
      */
-    static RejectReason checkExit(OrderIntent order, Instrument instrument) {
+    static RejectReason checkExit(OrderIntent order, CoreInstrument instrument) {
         long limit = Math.max(order.options.takeProfitPrice, order.options.stopLossLimitPrice);
         return instrument.value(limit, order.quantity) == Money.OVERFLOW
                 ? RejectReason.VALUE_OVERFLOW
@@ -58,7 +58,7 @@ final class OptionAdmission {
     }
 
     /** A buy costs at most the amount with its fee. A sell is worth at most the amount at its price, without fee. */
-    private long lotsForAmount(OrderIntent order, Instrument instrument, OrderRequest request) {
+    private long lotsForAmount(OrderIntent order, CoreInstrument instrument, OrderRequest request) {
         long amount = order.options.amount;
         long value = order.buy ? Money.withoutFee(amount, instrument.highestFeeBps(order.hasPrice())) : amount;
         long ticks = value / instrument.tickQuoteUnits;

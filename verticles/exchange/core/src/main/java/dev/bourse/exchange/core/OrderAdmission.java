@@ -53,14 +53,14 @@ final class OrderAdmission {
     }
 
     /** Returns the allowed value, if a limit caused the rejection. */
-    long allowed(RejectReason reason, OrderIntent order, Instrument instrument) {
+    long allowed(RejectReason reason, OrderIntent order, CoreInstrument instrument) {
         return reason == RejectReason.PRICE_COLLAR
                 ? PriceChecks.worst(instrument.book, order.buy, order.stopPrice)
                 : state.firmRisk.limit(reason, account, instrument);
     }
 
     /** Returns the reason for a rejection, or NULL_VAL. */
-    RejectReason check(OrderIntent order, ClientId clientOrderId, Instrument instrument, OrderRequest request) {
+    RejectReason check(OrderIntent order, ClientId clientOrderId, CoreInstrument instrument, OrderRequest request) {
         account = state.accounts.find(order.accountId);
         readAhead += state.readAhead(account, order.accountId, instrument.holding);
         // This check comes first. A repeated order is then reported as a duplicate, even if its account can no longer
@@ -85,7 +85,7 @@ final class OrderAdmission {
     }
 
     /** The phase comes first, because the quantity for an amount can depend on the book. */
-    private RejectReason completeOptions(OrderIntent order, Instrument instrument, OrderRequest request) {
+    private RejectReason completeOptions(OrderIntent order, CoreInstrument instrument, OrderRequest request) {
         RejectReason reason = checkPhase(instrument, order);
         return reason == RejectReason.NULL_VAL ? options.complete(order, instrument, request) : reason;
     }
@@ -102,7 +102,7 @@ final class OrderAdmission {
                 : RejectReason.DUPLICATE_CLIENT_ORDER_ID;
     }
 
-    private RejectReason checkPhase(Instrument instrument, OrderIntent order) {
+    private RejectReason checkPhase(CoreInstrument instrument, OrderIntent order) {
         Phase phase = instrument.book.phase();
         if (phase == Phase.CONTINUOUS) {
             return RejectReason.NULL_VAL;
@@ -118,7 +118,7 @@ final class OrderAdmission {
      * Returns whether the exchange or a side of the book is full. Orders that leave no open order need no room. An open
      * order with options counts twice, which keeps room for its options and for the exit order of a bracket.
      */
-    private boolean isFull(OrderIntent order, Instrument instrument) {
+    private boolean isFull(OrderIntent order, CoreInstrument instrument) {
         int exits = order.hasOptions && order.options.isBracket() ? 1 : 0;
         if (!order.timeInForce.rests() && !order.isStop() && exits == 0) {
             return false;
@@ -132,13 +132,13 @@ final class OrderAdmission {
                 || ((!order.buy || exits != 0) && isFull(instrument, Side.SELL));
     }
 
-    private boolean isFull(Instrument instrument, Side side) {
+    private boolean isFull(CoreInstrument instrument, Side side) {
         int reserved = side == Side.SELL && instrument.hasTriggers() ? instrument.triggers().orders : 0;
         return instrument.book.orderCount(side) + instrument.book.waitingCount(side) + reserved
                 >= state.capacities.ordersPerSide();
     }
 
-    private RejectReason checkRisk(OrderIntent order, Instrument instrument, OrderRequest request) {
+    private RejectReason checkRisk(OrderIntent order, CoreInstrument instrument, OrderRequest request) {
         long value = value(order, instrument, request);
         if (value < 0) {
             return RejectReason.VALUE_OVERFLOW;
@@ -167,7 +167,7 @@ final class OrderAdmission {
     }
 
     /** Returns the value of the order in quote units without fee, or {@link Money#OVERFLOW}. */
-    private long value(OrderIntent order, Instrument instrument, OrderRequest request) {
+    private long value(OrderIntent order, CoreInstrument instrument, OrderRequest request) {
         if (order.hasPrice()) {
             return instrument.value(order.highestPrice(), order.quantity);
         }
@@ -181,7 +181,7 @@ final class OrderAdmission {
         return instrument.value(order.stopPrice, order.quantity);
     }
 
-    private RejectReason checkFunds(OrderIntent order, Instrument instrument, long value) {
+    private RejectReason checkFunds(OrderIntent order, CoreInstrument instrument, long value) {
         exposure = state.exposures.find(order.accountId, instrument.holding);
         if (exposure == Exposures.NONE && !state.hasRoomForHoldings()) {
             return RejectReason.CAPACITY;

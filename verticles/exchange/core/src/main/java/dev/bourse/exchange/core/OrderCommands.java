@@ -58,7 +58,7 @@ final class OrderCommands {
         if (!readable || dryRunFlag > 1) {
             return RejectReason.MALFORMED;
         }
-        Instrument instrument = state.instruments.find(intent.instrumentId);
+        CoreInstrument instrument = state.instruments.find(intent.instrumentId);
         if (instrument == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
@@ -90,7 +90,7 @@ final class OrderCommands {
         }
         readAhead += state.readAhead(order);
         subject.instrumentId = orders.instrumentId(order);
-        Instrument instrument = state.instruments.get(subject.instrumentId);
+        CoreInstrument instrument = state.instruments.get(subject.instrumentId);
         long orderId = orders.orderId(order);
         instrument.book.find(orderId, terms);
         reason = change.check(command, instrument, order, terms);
@@ -120,7 +120,7 @@ final class OrderCommands {
             return reason;
         }
         readAhead += state.readAhead(order);
-        Instrument instrument = state.instruments.get(orders.instrumentId(order));
+        CoreInstrument instrument = state.instruments.get(orders.instrumentId(order));
         state.settlement.begin(instrument);
         return ProtocolReasons.of(instrument.book.cancel(orders.orderId(order), subject.accountId));
     }
@@ -141,7 +141,7 @@ final class OrderCommands {
     }
 
     /** Converts the intent into a request to the book. GTD orders become GTC, because the core expires them. */
-    static void fill(OrderRequest to, long orderId, OrderIntent intent, Instrument instrument) {
+    static void fill(OrderRequest to, long orderId, OrderIntent intent, CoreInstrument instrument) {
         TimeInForce timeInForce = intent.timeInForce == TimeInForce.GTD ? TimeInForce.GTC : intent.timeInForce;
         to.limit(
                 orderId,
@@ -164,7 +164,7 @@ final class OrderCommands {
      * Converts the budget into ticks. It is rounded down for a buy and up for a sell, so that both budgets are
      * respected.
      */
-    private static long budgetInTicks(OrderIntent intent, Instrument instrument) {
+    private static long budgetInTicks(OrderIntent intent, CoreInstrument instrument) {
         long unit = instrument.tickQuoteUnits;
         return intent.buy ? intent.funds / unit : Math.ceilDiv(intent.funds, unit);
     }

@@ -26,7 +26,7 @@ final class OrderMoney {
     }
 
     /** Returns the amount to hold for lots at a limit, or {@link Money#OVERFLOW}. */
-    static long required(Instrument instrument, boolean buy, long price, long lots, int feeBps, long feeRest) {
+    static long required(CoreInstrument instrument, boolean buy, long price, long lots, int feeBps, long feeRest) {
         return buy ? Money.withFee(instrument.value(price, lots), feeBps, feeRest) : instrument.baseUnits(lots);
     }
 
@@ -40,7 +40,7 @@ final class OrderMoney {
     }
 
     /** Changes the held amount for another limit and quantity. */
-    void change(Instrument instrument, int order, long price, long lotsBefore, long lots) {
+    void change(CoreInstrument instrument, int order, long price, long lotsBefore, long lots) {
         int exposure = orders.exposure(order);
         boolean buy = orders.isBuy(order);
         long held =
@@ -52,7 +52,7 @@ final class OrderMoney {
     }
 
     /** Pays for bought lots and their fee from the held amount, and adds the lots to the account. */
-    void buy(Instrument instrument, int order, long lots, long baseUnits, long cost, long remaining) {
+    void buy(CoreInstrument instrument, int order, long lots, long baseUnits, long cost, long remaining) {
         int exposure = orders.exposure(order);
         int quote = exposures.quoteBalance(exposure);
         long held = orders.held(order);

@@ -39,7 +39,7 @@ final class Phases {
     }
 
     /** Changes the phase of an instrument by command. Returns the reason for a rejection, or NULL_VAL. */
-    RejectReason change(Instrument instrument, Phase to) {
+    RejectReason change(CoreInstrument instrument, Phase to) {
         if (instrument.delisted) {
             return RejectReason.INSTRUMENT_DELISTED;
         }
@@ -58,7 +58,7 @@ final class Phases {
      * place at once, and others wait until the market resumes. An instrument that an operator has halted individually
      * stays halted.
      */
-    void schedule(Instrument instrument, Phase to) {
+    void schedule(CoreInstrument instrument, Phase to) {
         boolean haltedAlone = instrument.book.phase() == Phase.HALTED && instrument.phaseAfterHalt == null;
         if (instrument.delisted || haltedAlone) {
             return;
@@ -78,7 +78,7 @@ final class Phases {
         int changed = 0;
         halted = true;
         for (int i = 0; i < state.instruments.count(); i++) {
-            Instrument instrument = state.instruments.at(i);
+            CoreInstrument instrument = state.instruments.at(i);
             Phase phase = instrument.book.phase();
             if (phase != Phase.CLOSED && phase != Phase.HALTED) {
                 move(instrument, Phase.HALTED);
@@ -97,7 +97,7 @@ final class Phases {
         int changed = 0;
         halted = false;
         for (int i = 0; i < state.instruments.count(); i++) {
-            Instrument instrument = state.instruments.at(i);
+            CoreInstrument instrument = state.instruments.at(i);
             Phase due = instrument.phaseAfterHalt;
             instrument.phaseAfterHalt = null;
             if (due != null && due != instrument.book.phase()) {
@@ -109,7 +109,7 @@ final class Phases {
     }
 
     /** Cancels the orders of an instrument and closes it permanently. Returns the number of orders. */
-    int delist(Instrument instrument) {
+    int delist(CoreInstrument instrument) {
         state.settlement.begin(instrument);
         int orders = instrument.book.cancelAll();
         instrument.phaseAfterHalt = null;
@@ -122,7 +122,7 @@ final class Phases {
     }
 
     /** Called after every phase change. Starts the timer of a volatility auction. */
-    void changed(Instrument instrument, Phase to) {
+    void changed(CoreInstrument instrument, Phase to) {
         if (to == Phase.VOLATILITY_AUCTION) {
             instrument.timer = state.numbering.timestamp + AUCTION_MICROS;
             first = Math.min(first, instrument.timer);
@@ -133,7 +133,7 @@ final class Phases {
     void runTimers(long now) {
         first = NEVER;
         for (int i = 0; i < state.instruments.count(); i++) {
-            Instrument instrument = state.instruments.at(i);
+            CoreInstrument instrument = state.instruments.at(i);
             if (instrument.timer <= now) {
                 runTimers(instrument, now);
             }
@@ -141,7 +141,7 @@ final class Phases {
         }
     }
 
-    private void runTimers(Instrument instrument, long now) {
+    private void runTimers(CoreInstrument instrument, long now) {
         OrderBook book = instrument.book;
         if (book.phase() == Phase.VOLATILITY_AUCTION) {
             instrument.timer = now + CALM_MICROS;
@@ -154,7 +154,7 @@ final class Phases {
         }
     }
 
-    private void move(Instrument instrument, Phase to) {
+    private void move(CoreInstrument instrument, Phase to) {
         state.settlement.begin(instrument);
         state.settlement.incoming().changePhase();
         instrument.book.changePhase(to);
@@ -171,7 +171,7 @@ final class Phases {
     }
 
     /** Registers the timer of an instrument that was loaded. */
-    void loaded(Instrument instrument) {
+    void loaded(CoreInstrument instrument) {
         first = Math.min(first, instrument.timer);
     }
 }

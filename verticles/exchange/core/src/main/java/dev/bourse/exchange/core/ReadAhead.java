@@ -34,7 +34,7 @@ final class ReadAhead {
     private final int[] accountIds = new int[MAX_COMMANDS];
     private final int[] accounts = new int[MAX_COMMANDS];
     private final int[] holdings = new int[MAX_COMMANDS];
-    private final Instrument[] instruments = new Instrument[MAX_COMMANDS];
+    private final CoreInstrument[] instruments = new CoreInstrument[MAX_COMMANDS];
     private final long[] hashes = new long[MAX_COMMANDS];
     private final long[] prices = new long[MAX_COMMANDS];
     private final long[] quantities = new long[MAX_COMMANDS];
@@ -150,7 +150,7 @@ final class ReadAhead {
     }
 
     private void place(PlaceOrderDecoder order) {
-        Instrument instrument = state.instruments.find(order.instrumentId());
+        CoreInstrument instrument = state.instruments.find(order.instrumentId());
         if (instrument != null) {
             int i = placeCount++;
             accountIds[i] = order.accountId();

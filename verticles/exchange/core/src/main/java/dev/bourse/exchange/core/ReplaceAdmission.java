@@ -45,14 +45,14 @@ final class ReplaceAdmission {
     }
 
     /** Returns the allowed value, if a limit caused the rejection. */
-    long allowed(RejectReason reason, Instrument instrument, int order) {
+    long allowed(RejectReason reason, CoreInstrument instrument, int order) {
         return reason == RejectReason.PRICE_COLLAR
                 ? PriceChecks.worst(instrument.book, state.orders.isBuy(order), collarStop)
                 : state.firmRisk.limit(reason, state.orders.account(order), instrument);
     }
 
     /** Returns the reason for a rejection, or NULL_VAL. */
-    RejectReason check(ReplaceOrderDecoder command, Instrument instrument, int order, OrderTerms terms) {
+    RejectReason check(ReplaceOrderDecoder command, CoreInstrument instrument, int order, OrderTerms terms) {
         RejectReason reason = state.accounts.checkTrading(state.orders.account(order), state.orders.accountId(order));
         if (reason == RejectReason.NULL_VAL) {
             reason = state.orders.hasOptions(order)
@@ -67,7 +67,7 @@ final class ReplaceAdmission {
     }
 
     private RejectReason checkWithOptions(
-            ReplaceOrderDecoder command, Instrument instrument, int order, OrderTerms terms) {
+            ReplaceOrderDecoder command, CoreInstrument instrument, int order, OrderTerms terms) {
         OptionFields options = state.contingent.get(order).options;
         if (options.isOco()) {
             terms.stopPrice = options.ocoStopPrice;
@@ -105,7 +105,7 @@ final class ReplaceAdmission {
     }
 
     private RejectReason checkRisk(
-            ReplaceOrderDecoder command, Instrument instrument, int order, long lots, long moreLots) {
+            ReplaceOrderDecoder command, CoreInstrument instrument, int order, long lots, long moreLots) {
         OrderRecords orders = state.orders;
         int account = orders.account(order);
         boolean buy = orders.isBuy(order);

@@ -26,7 +26,7 @@ final class Settlement implements MatchListener {
     private final OptionOutputs optionOutputs;
     private final IncomingOrder incoming = new IncomingOrder();
 
-    private @Nullable Instrument current;
+    private @Nullable CoreInstrument current;
     private dev.bourse.exchange.protocol.@Nullable CancelReason cancelReason;
     private long matches;
     private long auctionPrice;
@@ -47,13 +47,13 @@ final class Settlement implements MatchListener {
     }
 
     /** Sets the instrument whose book is called next. Cancelled orders get the book's own reason. */
-    void begin(Instrument instrument) {
+    void begin(CoreInstrument instrument) {
         current = instrument;
         cancelReason = null;
     }
 
     /** Sets the instrument whose book is called next, and the reason for orders that it cancels on request. */
-    void begin(Instrument instrument, dev.bourse.exchange.protocol.CancelReason reason) {
+    void begin(CoreInstrument instrument, dev.bourse.exchange.protocol.CancelReason reason) {
         current = instrument;
         cancelReason = reason;
     }
@@ -86,7 +86,7 @@ final class Settlement implements MatchListener {
     @Override
     public void matched(OrderView taker, OrderView maker, long price, long quantity) {
         matches++;
-        Instrument instrument = instrument();
+        CoreInstrument instrument = instrument();
         long value = price * quantity * instrument.tickQuoteUnits;
         trade(instrument, taker, price, quantity, value, orders.takerBps(taker.user()), Liquidity.TAKER);
         trade(instrument, maker, price, quantity, value, orders.makerBps(maker.user()), Liquidity.MAKER);
@@ -97,7 +97,7 @@ final class Settlement implements MatchListener {
         matches++;
         auctionPrice = price;
         auctionQuantity += quantity;
-        Instrument instrument = instrument();
+        CoreInstrument instrument = instrument();
         long value = price * quantity * instrument.tickQuoteUnits;
         trade(instrument, buy, price, quantity, value, orders.makerBps(buy.user()), Liquidity.AUCTION);
         trade(instrument, sell, price, quantity, value, orders.makerBps(sell.user()), Liquidity.AUCTION);
@@ -173,7 +173,13 @@ final class Settlement implements MatchListener {
     }
 
     private void trade(
-            Instrument instrument, OrderView view, long price, long lots, long value, int feeBps, Liquidity liquidity) {
+            CoreInstrument instrument,
+            OrderView view,
+            long price,
+            long lots,
+            long value,
+            int feeBps,
+            Liquidity liquidity) {
         int order = view.user();
         long remaining = view.remaining();
         boolean buy = view.side() == Side.BUY;
@@ -212,8 +218,8 @@ final class Settlement implements MatchListener {
         orders.remove(order);
     }
 
-    private Instrument instrument() {
-        Instrument instrument = current;
+    private CoreInstrument instrument() {
+        CoreInstrument instrument = current;
         if (instrument == null) {
             throw new IllegalStateException("no instrument is set, begin() must be called before the book");
         }

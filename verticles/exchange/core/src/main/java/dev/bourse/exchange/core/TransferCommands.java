@@ -27,9 +27,9 @@ final class TransferCommands {
     private final CoreState state;
     private final Accounts accounts;
     private final Balances balances;
-    private final Transfers transfers;
+    private final CoreTransfers transfers;
     private final TransferOutputs outputs;
-    private final Transfer transfer = new Transfer();
+    private final CoreTransfer transfer = new CoreTransfer();
     private final ClientId corrected = new ClientId();
     private final ClientId text = new ClientId();
 

@@ -17,7 +17,7 @@ final class TransferOutputs {
     }
 
     /** Writes the state of a transfer. The reason is a text that may be empty. */
-    void changed(ClientId reference, Transfer transfer, int balance, ClientId reason) {
+    void changed(ClientId reference, CoreTransfer transfer, int balance, ClientId reason) {
         changed.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
                 .outputNumber(numbering.next())
                 .commandNumber(numbering.commandNumber)

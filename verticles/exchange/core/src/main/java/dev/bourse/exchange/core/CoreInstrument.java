@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * An instrument, with its assets, units, fees, limits and order book. Prices are in ticks and quantities in lots. This
  * class converts them into units of the two assets.
  */
-final class Instrument {
+final class CoreInstrument {
     final int id;
     /** The market whose trading days the instrument follows. */
     final int marketId;
@@ -50,7 +50,7 @@ final class Instrument {
     /** Null until the first order with options, so that plain orders only pay for one comparison. */
     private @Nullable PriceTriggers triggers;
 
-    Instrument(
+    CoreInstrument(
             int id,
             int marketId,
             int baseAssetId,

@@ -4,7 +4,7 @@ import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
 
 /** The terms and the state of one transfer. Reusable object. */
-final class Transfer {
+final class CoreTransfer {
     /** Number of the transfer's first output. */
     long id;
 

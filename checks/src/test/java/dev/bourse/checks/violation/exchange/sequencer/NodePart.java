@@ -1,3 +1,3 @@
 package dev.bourse.checks.violation.exchange.sequencer;
 
-public record Node(int number) {}
+public record NodePart(int number) {}

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * All open transfers and the latest ones, by the references that accounts chose. A repeated transfer is detected, and
  * also a different transfer with the same reference. Not thread-safe.
  */
-final class Transfers {
+final class CoreTransfers {
     private static final int AMOUNT = ClientId.WORDS;
     /** The asset, then one byte for the type, then one byte for the state. */
     private static final int TERMS = AMOUNT + 1;
@@ -37,7 +37,7 @@ final class Transfers {
      *
      * @param kept minimum number of latest transfers, and maximum number of open ones
      */
-    Transfers(OutputNumbering numbering, int kept) {
+    CoreTransfers(OutputNumbering numbering, int kept) {
         references = new ClientIds(numbering, MORE_WORDS, kept);
         maxOpen = kept;
     }
@@ -48,7 +48,7 @@ final class Transfers {
     }
 
     /** Returns why a transfer with this reference is rejected, or NULL_VAL if it is new. */
-    RejectReason checkNew(ClientId reference, Transfer transfer) {
+    RejectReason checkNew(ClientId reference, CoreTransfer transfer) {
         if (!reference.isText()) {
             return RejectReason.INVALID_REFERENCE;
         }
@@ -63,7 +63,7 @@ final class Transfers {
     }
 
     /** Adds a transfer. The caller must have called {@link #checkNew} just before. */
-    void add(ClientId reference, Transfer transfer) {
+    void add(ClientId reference, CoreTransfer transfer) {
         int entry = transfer.isOpen() ? references.add(reference, 0) : references.add(reference);
         references.setWord(entry, AMOUNT, transfer.amount);
         references.setWord(entry, TERMS, terms(transfer));
@@ -74,7 +74,7 @@ final class Transfers {
     }
 
     /** Reads the transfer with this reference and id. Returns false if there is none. */
-    boolean find(ClientId reference, long id, Transfer into) {
+    boolean find(ClientId reference, long id, CoreTransfer into) {
         int entry = references.find(reference);
         if (entry == ClientIds.NONE || references.word(entry, ID) != id) {
             return false;
@@ -84,7 +84,7 @@ final class Transfers {
     }
 
     /** Stores the new state of a transfer that was found with this reference. */
-    void update(ClientId reference, Transfer transfer) {
+    void update(ClientId reference, CoreTransfer transfer) {
         int entry = references.find(reference);
         references.setWord(entry, TERMS, terms(transfer));
         references.setWord(entry, CHANGE_TIME, transfer.changeTime);
@@ -95,7 +95,7 @@ final class Transfers {
 
     /** Returns all transfers of the table, sorted by id. Allocates. */
     List<ExchangeTransfer> list() {
-        Transfer transfer = new Transfer();
+        CoreTransfer transfer = new CoreTransfer();
         return IntStream.range(0, references.end())
                 .mapToObj(entry -> {
                     read(entry, transfer);
@@ -120,7 +120,7 @@ final class Transfers {
         references.load(in);
     }
 
-    private void read(int entry, Transfer into) {
+    private void read(int entry, CoreTransfer into) {
         long terms = references.word(entry, TERMS);
         into.id = references.word(entry, ID);
         into.type = TransferType.get((short) ((terms >>> Byte.SIZE) & BYTE));
@@ -132,7 +132,7 @@ final class Transfers {
         into.changeTime = references.word(entry, CHANGE_TIME);
     }
 
-    private static long terms(Transfer transfer) {
+    private static long terms(CoreTransfer transfer) {
         return ((long) transfer.assetId << ASSET_SHIFT) | (transfer.type.value() << Byte.SIZE) | transfer.state.value();
     }
 }
