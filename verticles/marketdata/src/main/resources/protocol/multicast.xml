@@ -2,7 +2,7 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="dev.bourse.marketdata.protocol"
                    id="21"
-                   version="0"
+                   version="1"
                    semanticVersion="0.1"
                    description="Market data by multicast: numbered events, snapshots, retransmission"
                    byteOrder="littleEndian">
@@ -40,6 +40,10 @@
     <sbe:message name="Heartbeat" id="1" description="Sent each second. It reveals a broken connection and the loss of the last event">
         <field name="number" id="1" type="int64" description="Number of the last event"/>
         <field name="time" id="2" type="int64" description="Log time of the last output in microseconds"/>
+        <field name="instruments" id="3" type="int32" description="Number of instruments in this sector"/>
+        <field name="sectors" id="4" type="int32" description="Number of sectors, with sector 0"/>
+        <field name="sectorsHash" id="5" type="int32" description="Equal for senders with the same sectors"/>
+        <field name="sector" id="6" type="Symbol" description="Name of this sector"/>
     </sbe:message>
     <sbe:message name="InstrumentListed" id="2" description="Event: an instrument was added in phase CLOSED">
         <field name="number" id="1" type="int64" description="Number of the exchange's output"/>
@@ -113,14 +117,14 @@
         <field name="time" id="3" type="int64" description="Microseconds"/>
     </sbe:message>
     <sbe:message name="AuctionIndicated" id="10" description="The result that an auction would have if it ended now. This message is no event and may be lost">
-        <field name="number" id="1" type="int64" description="Number of the last event that it includes"/>
+        <field name="number" id="1" type="int64" description="It includes all events up to this number"/>
         <field name="price" id="2" type="int64" description="Ticks"/>
         <field name="volume" id="3" type="int64" description="Lots that would trade"/>
         <field name="surplus" id="4" type="int64" description="Lots that would remain: positive for buy orders, negative for sell orders"/>
         <field name="instrumentId" id="5" type="int32" description="The instrument"/>
     </sbe:message>
     <sbe:message name="SnapshotStarted" id="20" description="Start of the snapshot of an instrument's book. Its orders follow, best price level first and oldest order first">
-        <field name="number" id="1" type="int64" description="Number of the last event that it includes"/>
+        <field name="number" id="1" type="int64" description="It includes all events up to this number"/>
         <field name="time" id="2" type="int64" description="Log time of the snapshot in microseconds"/>
         <field name="lotBaseUnits" id="3" type="int64" description="Smallest units of the base asset in one lot"/>
         <field name="tickQuoteUnits" id="4" type="int64" description="Smallest units of the quote asset for one lot at a price of one tick"/>
@@ -128,7 +132,7 @@
         <field name="baseDecimals" id="6" type="int32" description="Decimals of the base asset's unit"/>
         <field name="quoteDecimals" id="7" type="int32" description="Decimals of the quote asset's unit"/>
         <field name="orders" id="8" type="int32" description="Number of orders that follow"/>
-        <field name="instruments" id="9" type="int32" description="Number of instruments"/>
+        <field name="instruments" id="9" type="int32" description="Number of instruments in this sector"/>
         <field name="symbol" id="10" type="Symbol" description="Name of the instrument"/>
         <field name="baseAsset" id="11" type="Symbol" description="Traded asset"/>
         <field name="quoteAsset" id="12" type="Symbol" description="Asset in which prices are paid"/>
@@ -151,9 +155,14 @@
     <sbe:message name="RetransmitRequest" id="30" description="A receiver requests missing events">
         <field name="after" id="1" type="int64" description="Number of the last event before the gap"/>
         <field name="until" id="2" type="int64" description="Number of the last missing event"/>
+        <field name="sector" id="3" type="int32" description="Number of the sector"/>
     </sbe:message>
-    <sbe:message name="RetransmitRefused" id="31" description="The requested events are no longer available. The receiver must use the snapshots">
+    <sbe:message name="RetransmitRefused" id="31" description="The requested events are no longer available. The receiver must use the other sender or the snapshots">
         <field name="after" id="1" type="int64" description="As in the request"/>
         <field name="oldest" id="2" type="int64" description="Number of the oldest available event, 0 for none"/>
+    </sbe:message>
+    <sbe:message name="NothingMissed" id="32" description="The requested numbers have no events in this sector. The receiver continues after them">
+        <field name="after" id="1" type="int64" description="As in the request"/>
+        <field name="until" id="2" type="int64" description="As in the request"/>
     </sbe:message>
 </sbe:messageSchema>

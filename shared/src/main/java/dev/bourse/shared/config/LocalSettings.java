@@ -21,6 +21,7 @@ public final class LocalSettings {
             "cluster.port",
             "exchange.archive",
             "exchange.node",
+            "marketdata.multicast-line",
             "node.killable",
             "node.name",
             "node.supervised");

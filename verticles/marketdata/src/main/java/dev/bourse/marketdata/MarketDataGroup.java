@@ -99,16 +99,13 @@ public final class MarketDataGroup extends ServiceGroup {
         MarketReader.Sender sender;
         Supplier<MarketModel> markets;
         if (options.multicast().isPresent()) {
-            MarketDataOptions.Multicast channels = options.multicast().get();
             EmbeddedMediaDriver mediaDriver = new EmbeddedMediaDriver();
             closeOnStop(node, mediaDriver);
-            MulticastSender multicast = new MulticastSender(
-                    mediaDriver.aeron(), channels.channels(), channels.retainedEvents(), channels.snapshotMessages());
+            MulticastSender multicast =
+                    new MulticastSender(mediaDriver.aeron(), options.multicast().get());
             markets = () -> new MarketModel(limits, multicast.listener());
             sender = multicast;
-            node.telemetry().gauge("marketdata.multicast.sent", "messages sent by multicast", multicast::sent);
-            node.telemetry()
-                    .gauge("marketdata.multicast.requests", "retransmission requests received", multicast::requested);
+            multicast.measure(node.telemetry());
         } else {
             markets = () -> new MarketModel(limits, new MarketListener() {});
             sender = new NoMulticast();

@@ -2,7 +2,7 @@ package dev.bourse.marketdata;
 
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.marketdata.market.MarketLimits;
-import dev.bourse.marketdata.multicast.MulticastChannels;
+import dev.bourse.marketdata.multicast.MulticastOptions;
 import dev.bourse.shared.calendar.TradingCalendar;
 import dev.bourse.shared.config.CalendarOptions;
 import dev.bourse.shared.config.HostPort;
@@ -33,7 +33,7 @@ public record MarketDataOptions(
         int maxInstruments,
         ClientLimits clients,
         Access access,
-        Optional<Multicast> multicast) {
+        Optional<MulticastOptions> multicast) {
     private static final String SHA_256 = "[0-9a-fA-F]{64}";
 
     /**
@@ -73,16 +73,6 @@ public record MarketDataOptions(
             depthKeys = List.copyOf(depthKeys);
         }
     }
-
-    /**
-     * The options of the multicast.
-     *
-     * @param channels {@code marketdata.multicast-group}, {@code -requests}, {@code -interface}: its addresses
-     * @param retainedEvents {@code marketdata.multicast-kept}: events kept for retransmission, rounded up to a power of
-     *     two
-     * @param snapshotMessages {@code marketdata.multicast-snapshot-rate}: snapshot messages a second
-     */
-    public record Multicast(MulticastChannels channels, int retainedEvents, int snapshotMessages) {}
 
     /**
      * Reads the options. Invalid values are reported as faults of the settings.
@@ -138,17 +128,8 @@ public record MarketDataOptions(
         return keys;
     }
 
-    private static Optional<Multicast> multicast(Settings settings, boolean byDefault) {
-        int retainedEvents = settings.integer("marketdata.multicast-kept", 65_536, 1_024, 4_194_304);
-        Multicast multicast = new Multicast(
-                new MulticastChannels(
-                        settings.text("marketdata.multicast-group", "224.20.30.39:40456"),
-                        settings.text("marketdata.multicast-requests", "localhost:40457"),
-                        settings.text("marketdata.multicast-interface", "localhost")),
-                retainedEvents == Integer.highestOneBit(retainedEvents)
-                        ? retainedEvents
-                        : Integer.highestOneBit(retainedEvents) * 2,
-                settings.integer("marketdata.multicast-snapshot-rate", 5_000, 100, 1_000_000));
+    private static Optional<MulticastOptions> multicast(Settings settings, boolean byDefault) {
+        MulticastOptions multicast = MulticastOptions.from(settings);
         return settings.flag("marketdata.multicast", byDefault) ? Optional.of(multicast) : Optional.empty();
     }
 }

@@ -2,6 +2,7 @@ package dev.bourse.standalone;
 
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataGroup;
+import dev.bourse.marketdata.multicast.MulticastCommand;
 import dev.bourse.shared.launch.Application;
 import dev.bourse.standalone.analyse.AnalyseCommand;
 import dev.bourse.standalone.analyse.Rehearsal;
@@ -43,6 +44,7 @@ public final class StandaloneApplication {
             case "supervise" -> SuperviseCommand.main(rest);
             case "trading" -> Application.main(rest, TradingGroup.withRemoteExchange());
             case "status" -> StatusCommand.main(rest);
+            case "multicast" -> System.exit(MulticastCommand.run(rest));
             case "config" -> ConfigCommand.main(rest);
             default -> run(arguments);
         }

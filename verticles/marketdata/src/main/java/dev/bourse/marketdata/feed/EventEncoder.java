@@ -16,12 +16,17 @@ import dev.bourse.marketdata.protocol.Phase;
 import dev.bourse.marketdata.protocol.PhaseSetEncoder;
 import dev.bourse.marketdata.protocol.Side;
 import dev.bourse.marketdata.trade.Trade.Aggressor;
+import java.util.List;
+import java.util.Objects;
+import org.agrona.collections.Int2ObjectHashMap;
 
-/** Encodes market events into a ring. Each event carries the number of the previous one. */
+/** Encodes market events into the ring of their sector. Each event carries the number of the previous one. */
 final class EventEncoder implements MarketListener {
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
 
-    private final EventBuffer events;
+    private final FeedSectors sectors;
+    private final List<SectorPublisher> publishers;
+    private final Int2ObjectHashMap<EventBuffer> byInstrument = new Int2ObjectHashMap<>();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final InstrumentListedEncoder listed = new InstrumentListedEncoder();
     private final PhaseSetEncoder phaseSet = new PhaseSetEncoder();
@@ -32,12 +37,26 @@ final class EventEncoder implements MarketListener {
     private final AuctionEndedEncoder ended = new AuctionEndedEncoder();
     private final DayClosedEncoder dayClosed = new DayClosedEncoder();
 
-    EventEncoder(EventBuffer events) {
-        this.events = events;
+    EventEncoder(FeedSectors sectors, List<SectorPublisher> publishers) {
+        this.sectors = sectors;
+        this.publishers = publishers;
+    }
+
+    /** Adds an instrument to its sector. */
+    void assign(InstrumentDefinition definition) {
+        SectorPublisher publisher = publishers.get(sectors.of(definition.symbol()));
+        publisher.add(definition.id());
+        byInstrument.put(definition.id(), publisher.events());
+    }
+
+    private EventBuffer eventsOf(int instrumentId) {
+        return Objects.requireNonNull(byInstrument.get(instrumentId));
     }
 
     @Override
     public void instrumentAdded(long number, long time, InstrumentDefinition definition) {
+        assign(definition);
+        EventBuffer events = eventsOf(definition.id());
         listed.wrapAndApplyHeader(events.buffer(), events.nextOffset(), header)
                 .number(number)
                 .previous(events.lastNumber())
@@ -55,6 +74,7 @@ final class EventEncoder implements MarketListener {
 
     @Override
     public void phaseChanged(long number, long time, int instrumentId, TradingPhase phase, boolean byPriceBand) {
+        EventBuffer events = eventsOf(instrumentId);
         phaseSet.wrapAndApplyHeader(events.buffer(), events.nextOffset(), header)
                 .number(number)
                 .previous(events.lastNumber())
@@ -68,6 +88,7 @@ final class EventEncoder implements MarketListener {
     @Override
     public void orderAdded(
             long number, long time, int instrumentId, long orderId, boolean buy, long price, long displayed) {
+        EventBuffer events = eventsOf(instrumentId);
         added.wrapAndApplyHeader(events.buffer(), events.nextOffset(), header)
                 .number(number)
                 .previous(events.lastNumber())
@@ -82,6 +103,7 @@ final class EventEncoder implements MarketListener {
 
     @Override
     public void orderChanged(long number, long time, int instrumentId, long orderId, long displayed) {
+        EventBuffer events = eventsOf(instrumentId);
         changed.wrapAndApplyHeader(events.buffer(), events.nextOffset(), header)
                 .number(number)
                 .previous(events.lastNumber())
@@ -94,6 +116,7 @@ final class EventEncoder implements MarketListener {
 
     @Override
     public void orderDeleted(long number, long time, int instrumentId, long orderId) {
+        EventBuffer events = eventsOf(instrumentId);
         deleted.wrapAndApplyHeader(events.buffer(), events.nextOffset(), header)
                 .number(number)
                 .previous(events.lastNumber())
@@ -116,7 +139,7 @@ final class EventEncoder implements MarketListener {
         encode(number, time, instrumentId, orderId, matchId, price, quantity)
                 .aggressor(dev.bourse.marketdata.protocol.Aggressor.get((short) aggressor.ordinal()))
                 .counts(Flag.YES);
-        events.append(number, HEADER + OrderExecutedEncoder.BLOCK_LENGTH);
+        eventsOf(instrumentId).append(number, HEADER + OrderExecutedEncoder.BLOCK_LENGTH);
     }
 
     @Override
@@ -132,11 +155,12 @@ final class EventEncoder implements MarketListener {
         encode(number, time, instrumentId, orderId, matchId, price, quantity)
                 .aggressor(dev.bourse.marketdata.protocol.Aggressor.AUCTION)
                 .counts(counts ? Flag.YES : Flag.NO);
-        events.append(number, HEADER + OrderExecutedEncoder.BLOCK_LENGTH);
+        eventsOf(instrumentId).append(number, HEADER + OrderExecutedEncoder.BLOCK_LENGTH);
     }
 
     private OrderExecutedEncoder encode(
             long number, long time, int instrumentId, long orderId, long matchId, long price, long quantity) {
+        EventBuffer events = eventsOf(instrumentId);
         return executed.wrapAndApplyHeader(events.buffer(), events.nextOffset(), header)
                 .number(number)
                 .previous(events.lastNumber())
@@ -150,6 +174,7 @@ final class EventEncoder implements MarketListener {
 
     @Override
     public void uncrossed(long number, long time, int instrumentId, long price, long quantity) {
+        EventBuffer events = eventsOf(instrumentId);
         ended.wrapAndApplyHeader(events.buffer(), events.nextOffset(), header)
                 .number(number)
                 .previous(events.lastNumber())
@@ -162,11 +187,14 @@ final class EventEncoder implements MarketListener {
 
     @Override
     public void dayEnded(long number, long time) {
-        dayClosed
-                .wrapAndApplyHeader(events.buffer(), events.nextOffset(), header)
-                .number(number)
-                .previous(events.lastNumber())
-                .time(time);
-        events.append(number, HEADER + DayClosedEncoder.BLOCK_LENGTH);
+        for (SectorPublisher publisher : publishers) {
+            EventBuffer events = publisher.events();
+            dayClosed
+                    .wrapAndApplyHeader(events.buffer(), events.nextOffset(), header)
+                    .number(number)
+                    .previous(events.lastNumber())
+                    .time(time);
+            events.append(number, HEADER + DayClosedEncoder.BLOCK_LENGTH);
+        }
     }
 }

@@ -7,6 +7,15 @@ import dev.bourse.marketdata.market.MarketListener;
  * filled, all books are lost. The listener is notified of this, and of each book that is restored later.
  */
 public interface FeedListener extends MarketListener {
+    /** One line has skipped the events after a number and up to another. The other line may have them. */
+    default void lineGap(int line, long after, long until) {}
+
+    /** No line has delivered these events, so the receiver requests them. */
+    default void gapFound(long after, long until) {}
+
+    /** The requested events have arrived. */
+    default void gapFilled(long after, long until) {}
+
     /** All books are lost, because missing events could not be retransmitted. */
     default void lost() {}
 

@@ -5,30 +5,33 @@ import dev.bourse.marketdata.protocol.DayClosedDecoder;
 import dev.bourse.marketdata.protocol.HeartbeatDecoder;
 import dev.bourse.marketdata.protocol.InstrumentListedDecoder;
 import dev.bourse.marketdata.protocol.MessageHeaderDecoder;
+import dev.bourse.marketdata.protocol.NothingMissedDecoder;
 import dev.bourse.marketdata.protocol.RetransmitRefusedDecoder;
 import dev.bourse.marketdata.protocol.SnapshotEndedDecoder;
 import dev.bourse.marketdata.protocol.SnapshotStartedDecoder;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the multicast feed, independent of its sockets, and maintains the book of every instrument by order. Pass it
- * the messages of all streams as they arrive, and call {@link #work} regularly. It requests missing events again. If a
- * gap cannot be filled, it discards all books and restores them from snapshots. Memory is bounded. One thread.
+ * Receives one sector of the multicast feed, independent of its sockets, and maintains its books by order. Pass it the
+ * messages of all lines as they arrive, and call {@link #work} regularly. It takes each event from the line that has it
+ * first, and requests missing events. If a gap cannot be filled, it restores all books from snapshots. Memory is
+ * bounded. One thread.
  */
 public final class FeedReceiver {
-    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final int MAX_RETRIES = 25;
 
     private final int maxPending;
     private final FeedListener listener;
-    private final RetransmitRequester requester;
+    private final GapRecovery recovery;
     private final EventApplier applier;
-    private final SnapshotAssembler assembler;
+    private final List<FeedLine> lines;
     private final EventBuffer recent;
     /** Events after a gap, by number. */
     private final TreeMap<Long, byte[]> pending = new TreeMap<>();
@@ -38,6 +41,8 @@ public final class FeedReceiver {
     private final HeartbeatDecoder heartbeat = new HeartbeatDecoder();
     private final AuctionIndicatedDecoder indicated = new AuctionIndicatedDecoder();
     private final RetransmitRefusedDecoder refused = new RetransmitRefusedDecoder();
+    private final NothingMissedDecoder nothingMissed = new NothingMissedDecoder();
+    private @Nullable SectorDescription sector;
     private boolean started;
     /** All events after this number are known. */
     private long base;
@@ -46,22 +51,31 @@ public final class FeedReceiver {
     /** The highest event number that is known to exist. */
     private long known;
 
-    private long requestedAt;
-    private long requestedAfter = -1;
-    private int retries;
-    private long gaps;
+    private long indicatedNumber;
     private long losses;
-    private long duplicates;
-    private long now;
+
+    /** A sector, as its heartbeat describes it. */
+    public record SectorDescription(String name, int instruments, int sectors, int sectorsHash) {}
 
     /** @param capacity maximum number of events after a gap, and of events kept to update snapshots, a power of two */
-    public FeedReceiver(int capacity, FeedListener listener, RetransmitRequester requester) {
+    public FeedReceiver(int lineCount, int capacity, FeedListener listener, RetransmitRequester requester) {
         this.maxPending = capacity;
         this.listener = listener;
-        this.requester = requester;
+        recovery = new GapRecovery(lineCount, listener, requester);
         applier = new EventApplier(listener);
-        assembler = new SnapshotAssembler(applier.instruments());
+        lines = Stream.generate(() -> new FeedLine(new SnapshotAssembler(applier.instruments())))
+                .limit(lineCount)
+                .toList();
         recent = new EventBuffer(capacity);
+    }
+
+    /** The sector, empty before its first heartbeat. */
+    public Optional<SectorDescription> sector() {
+        return Optional.ofNullable(sector);
+    }
+
+    public List<FeedLine> lines() {
+        return lines;
     }
 
     /** The instruments by id. Unmodifiable. */
@@ -76,16 +90,15 @@ public final class FeedReceiver {
 
     /** Whether all instruments are known, their books are complete, and no gap is open. */
     public boolean isComplete() {
-        return started
+        return sector != null
                 && known <= last
-                && assembler.listed() <= applier.instruments().size()
-                && (assembler.listed() >= 0 || base == 0)
+                && sector.instruments() <= applier.instruments().size()
                 && applier.instruments().values().stream().allMatch(ReceivedInstrument::isComplete);
     }
 
-    /** Gaps detected so far. */
+    /** Gaps of all lines together, whose events were requested. */
     public long gaps() {
-        return gaps;
+        return recovery.gaps();
     }
 
     /** Gaps that could not be filled. Each of them made all books incomplete. */
@@ -93,13 +106,8 @@ public final class FeedReceiver {
         return losses;
     }
 
-    /** Events that arrived more than once. */
-    public long duplicates() {
-        return duplicates;
-    }
-
-    /** Handles a message of any stream. */
-    public void onMessage(DirectBuffer buffer, int offset, int length) {
+    /** Handles a message of any stream of a line. Fails if the senders have different sectors. */
+    public void onMessage(int line, DirectBuffer buffer, int offset, int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
             return;
         }
@@ -109,71 +117,88 @@ public final class FeedReceiver {
                 || header.schemaId() != HeartbeatDecoder.SCHEMA_ID) {
             return;
         }
+        lines.get(line).messages++;
         if (template >= InstrumentListedDecoder.TEMPLATE_ID && template <= DayClosedDecoder.TEMPLATE_ID) {
-            onEvent(buffer, offset, length);
+            onEvent(line, buffer, offset, length);
         } else if (template >= SnapshotStartedDecoder.TEMPLATE_ID && template <= SnapshotEndedDecoder.TEMPLATE_ID) {
-            onSnapshot(buffer, offset);
+            onSnapshot(line, buffer, offset);
         } else if (template == HeartbeatDecoder.TEMPLATE_ID) {
-            onHeartbeat(heartbeat.wrapAndApplyHeader(buffer, offset, header).number());
+            onHeartbeat(line, heartbeat.wrapAndApplyHeader(buffer, offset, header));
         } else if (template == RetransmitRefusedDecoder.TEMPLATE_ID) {
             refused.wrapAndApplyHeader(buffer, offset, header);
-            if (started && known > last && refused.after() == last) {
-                discardBooks();
-            }
+            recovery.refused(line, refused.after());
+        } else if (template == NothingMissedDecoder.TEMPLATE_ID) {
+            onNothingMissed(nothingMissed.wrapAndApplyHeader(buffer, offset, header));
         } else if (template == AuctionIndicatedDecoder.TEMPLATE_ID) {
-            indicated.wrapAndApplyHeader(buffer, offset, header);
-            listener.indicated(
-                    indicated.number(),
-                    indicated.instrumentId(),
-                    indicated.price(),
-                    indicated.volume(),
-                    indicated.surplus());
+            onIndicated(indicated.wrapAndApplyHeader(buffer, offset, header));
         }
     }
 
-    /**
-     * Requests missing events, and repeats the request every 20 ms without an answer. Discards all books after half a
-     * second.
-     */
+    /** Requests missing events. Discards all books if they do not arrive. */
     public void work(long nowNanos) {
-        now = nowNanos;
-        if (started && known > last && now - requestedAt >= RETRY_NANOS) {
-            requestMissing();
+        if (!recovery.work(nowNanos, last, endOfGap())) {
+            discardBooks();
         }
     }
 
-    private void onHeartbeat(long number) {
+    private void onHeartbeat(int line, HeartbeatDecoder message) {
+        if (sector != null && sector.sectorsHash() != message.sectorsHash()) {
+            throw new IllegalStateException("the senders have different sectors, or the sectors have changed");
+        }
+        int instruments = Math.max(message.instruments(), sector == null ? 0 : sector.instruments());
+        sector = new SectorDescription(message.sector(), instruments, message.sectors(), message.sectorsHash());
+        advance(line, message.number(), message.number());
+    }
+
+    /** A sender that starts counts from an output that need not be an event. That looks like a gap. */
+    private void onNothingMissed(NothingMissedDecoder message) {
+        if (started && message.after() <= last && last < message.until()) {
+            last = message.until();
+            applyPending();
+        }
+    }
+
+    private void onIndicated(AuctionIndicatedDecoder message) {
+        if (message.number() >= indicatedNumber) {
+            indicatedNumber = message.number();
+            listener.indicated(
+                    message.number(), message.instrumentId(), message.price(), message.volume(), message.surplus());
+        }
+    }
+
+    private void advance(int line, long previous, long number) {
         if (!started) {
-            start(number);
+            started = true;
+            base = previous;
+            last = previous;
         }
-        known = Math.max(known, number);
-        if (known > last && requestedAfter != last) {
-            gaps++;
-            requestMissing();
+        FeedLine from = lines.get(line);
+        if (from.number >= 0 && previous > from.number) {
+            from.gaps++;
+            listener.lineGap(line, from.number, previous);
+        }
+        from.number = Math.max(from.number, number);
+        if (number > known) {
+            known = number;
+            recovery.leads(line);
         }
     }
 
-    private void start(long number) {
-        started = true;
-        base = number;
-        last = number;
-        known = number;
-    }
-
-    private void onEvent(DirectBuffer buffer, int offset, int length) {
+    private void onEvent(int line, DirectBuffer buffer, int offset, int length) {
         long number = buffer.getLong(offset + MessageHeaderDecoder.ENCODED_LENGTH, MessageHeaderDecoder.BYTE_ORDER);
         long previous = previous(buffer, offset);
-        if (!started) {
-            start(previous);
-        }
-        known = Math.max(known, number);
+        advance(line, previous, number);
         if (number <= last) {
-            duplicates++;
-        } else if (previous == last) {
+            return;
+        }
+        if (pending.isEmpty() || !pending.containsKey(number)) {
+            lines.get(line).first++;
+        }
+        if (previous > last) {
+            keepPending(buffer, offset, length, number);
+        } else {
             apply(buffer, offset, length, number);
             applyPending();
-        } else {
-            keepPending(buffer, offset, length, number);
         }
     }
 
@@ -188,9 +213,6 @@ public final class FeedReceiver {
         pending.put(number, copy);
         if (pending.size() > maxPending) {
             discardBooks();
-        } else if (requestedAfter != last) {
-            gaps++;
-            requestMissing();
         }
     }
 
@@ -205,7 +227,7 @@ public final class FeedReceiver {
         while (!pending.isEmpty()) {
             Map.Entry<Long, byte[]> first = pending.firstEntry();
             pendingBuffer.wrap(first.getValue());
-            if (first.getKey() > last && previous(pendingBuffer, 0) != last) {
+            if (first.getKey() > last && previous(pendingBuffer, 0) > last) {
                 return;
             }
             pending.pollFirstEntry();
@@ -215,48 +237,33 @@ public final class FeedReceiver {
         }
     }
 
-    private void requestMissing() {
-        retries = requestedAfter == last ? retries + 1 : 0;
-        requestedAfter = last;
-        requestedAt = now;
-        if (retries > MAX_RETRIES) {
-            discardBooks();
-            return;
+    /** The number of the last missing event of the oldest gap. */
+    private long endOfGap() {
+        if (pending.isEmpty()) {
+            return known;
         }
-        long until = known;
-        if (!pending.isEmpty()) {
-            pendingBuffer.wrap(pending.firstEntry().getValue());
-            until = previous(pendingBuffer, 0);
-        }
-        requester.request(last, until);
+        pendingBuffer.wrap(pending.firstEntry().getValue());
+        return previous(pendingBuffer, 0);
     }
 
     /** Discards all books and continues after the gap. Snapshots restore the books. */
     private void discardBooks() {
         losses++;
-        long end = known;
-        if (!pending.isEmpty()) {
-            pendingBuffer.wrap(pending.firstEntry().getValue());
-            end = previous(pendingBuffer, 0);
-        }
-        base = end;
-        last = end;
-        requestedAfter = -1;
+        base = endOfGap();
+        last = base;
+        recovery.abandon();
         recent.clear();
-        assembler.reset();
         applier.instruments().values().forEach(ReceivedInstrument::discardBook);
         listener.lost();
         applyPending();
     }
 
     /** A snapshot that is older than the recent events cannot be updated and is ignored. */
-    private void onSnapshot(DirectBuffer buffer, int offset) {
+    private void onSnapshot(int line, DirectBuffer buffer, int offset) {
         long oldest = recent.oldest() == 0 ? base : recent.previous(recent.oldest());
-        ReceivedInstrument restored = assembler.onMessage(buffer, offset, started ? oldest : Long.MAX_VALUE);
-        if (restored == null || restored.number() < oldest) {
-            if (restored != null) {
-                restored.discardBook();
-            }
+        ReceivedInstrument restored =
+                lines.get(line).snapshots.onMessage(buffer, offset, started ? oldest : Long.MAX_VALUE);
+        if (restored == null) {
             return;
         }
         int id = restored.definition().id();

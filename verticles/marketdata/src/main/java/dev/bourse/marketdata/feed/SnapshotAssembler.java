@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assembles book snapshots from their messages. A snapshot with a missing message is dropped, and the next one is used.
+ * Assembles the book snapshots of one sender. A snapshot with a missing message is dropped, and the next one is used.
  */
 final class SnapshotAssembler {
     private final Map<Integer, ReceivedInstrument> instruments;
@@ -24,20 +24,9 @@ final class SnapshotAssembler {
     private long number;
     private int orders;
     private int position;
-    private int listed = -1;
 
     SnapshotAssembler(Map<Integer, ReceivedInstrument> instruments) {
         this.instruments = instruments;
-    }
-
-    /** The number of instruments according to the last snapshot, -1 before the first. */
-    int listed() {
-        return listed;
-    }
-
-    /** Drops the snapshot that is being assembled. */
-    void reset() {
-        incomplete = null;
     }
 
     /**
@@ -52,7 +41,6 @@ final class SnapshotAssembler {
         return switch (header.templateId()) {
             case SnapshotStartedDecoder.TEMPLATE_ID -> {
                 started.wrapAndApplyHeader(buffer, offset, header);
-                listed = started.instruments();
                 incomplete = started.number() < oldest ? null : start();
                 yield null;
             }
@@ -63,21 +51,16 @@ final class SnapshotAssembler {
             }
             default -> {
                 ended.wrapAndApplyHeader(buffer, offset, header);
-                yield end();
+                yield end(oldest);
             }
         };
     }
 
     private @Nullable ReceivedInstrument start() {
-        ReceivedInstrument instrument = instruments.get(started.instrumentId());
-        if (instrument != null && instrument.isComplete()) {
+        if (isComplete(started.instrumentId())) {
             return null;
         }
-        if (instrument == null) {
-            instrument = new ReceivedInstrument(definition());
-            instruments.put(started.instrumentId(), instrument);
-        }
-        instrument.discardBook();
+        ReceivedInstrument instrument = new ReceivedInstrument(definition());
         instrument.setPhase(TradingPhase.of(started.phase().value()));
         number = started.number();
         orders = started.orders();
@@ -113,16 +96,24 @@ final class SnapshotAssembler {
         position++;
     }
 
-    private @Nullable ReceivedInstrument end() {
+    private @Nullable ReceivedInstrument end(long oldest) {
         ReceivedInstrument complete = incomplete;
         incomplete = null;
         if (complete == null
                 || complete.definition().id() != ended.instrumentId()
                 || ended.number() != number
-                || position != orders) {
+                || position != orders
+                || number < oldest
+                || isComplete(ended.instrumentId())) {
             return null;
         }
         complete.restored(number);
+        instruments.put(ended.instrumentId(), complete);
         return complete;
+    }
+
+    private boolean isComplete(int instrumentId) {
+        ReceivedInstrument known = instruments.get(instrumentId);
+        return known != null && known.isComplete();
     }
 }

@@ -10,18 +10,19 @@ import dev.bourse.marketdata.protocol.SnapshotEndedEncoder;
 import dev.bourse.marketdata.protocol.SnapshotOrderEncoder;
 import dev.bourse.marketdata.protocol.SnapshotStartedEncoder;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sends snapshots of all books in a loop, one instrument after another, as fast as the stream accepts them. Each book
- * is copied at once and sent in parts, so that a snapshot shows one moment. One thread.
+ * Sends snapshots of a sector's books in a loop, one instrument after another, as fast as the stream accepts them. Each
+ * book is copied at once and sent in parts, so that a snapshot shows one moment. One thread.
  */
 final class SnapshotCycle {
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
     private static final int FIELDS = 4;
 
-    private final MarketModel market;
-    private final EventBuffer events;
+    private final List<Integer> instrumentIds;
     private final MessageStream stream;
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -37,17 +38,15 @@ final class SnapshotCycle {
     private int next;
     private long number;
     private int instrumentId;
-    private long completed;
 
-    SnapshotCycle(MarketModel market, EventBuffer events, MessageStream stream) {
-        this.market = market;
-        this.events = events;
+    SnapshotCycle(List<Integer> instrumentIds, MessageStream stream) {
+        this.instrumentIds = instrumentIds;
         this.stream = stream;
     }
 
-    /** The number of times that the snapshots of all instruments were sent. */
-    long completed() {
-        return completed;
+    void restart() {
+        copied = false;
+        next = 0;
     }
 
     /**
@@ -55,11 +54,11 @@ final class SnapshotCycle {
      *
      * @return number of messages sent
      */
-    int send(int messages) {
+    int send(MarketModel market, int messages) {
         int sent = 0;
-        while (sent < messages && !market.instruments().isEmpty()) {
+        while (sent < messages && !instrumentIds.isEmpty()) {
             if (!copied) {
-                copy();
+                copy(market);
             }
             if (!step()) {
                 return sent;
@@ -69,14 +68,14 @@ final class SnapshotCycle {
         return sent;
     }
 
-    private void copy() {
-        InstrumentMarket instrument = market.instruments().get(next);
-        number = events.lastNumber();
+    private void copy(MarketModel market) {
+        InstrumentMarket instrument = Objects.requireNonNull(market.instrument(instrumentIds.get(next)));
+        number = market.number();
         instrumentId = instrument.definition().id();
         count = 0;
         instrument.book().visit(true, Integer.MAX_VALUE, this::copyOrder);
         instrument.book().visit(false, Integer.MAX_VALUE, this::copyOrder);
-        writeStart(instrument);
+        writeStart(instrument, market.time());
         position = -1;
         copied = true;
     }
@@ -107,27 +106,23 @@ final class SnapshotCycle {
         }
         if (position++ == count) {
             copied = false;
-            next++;
-            if (next >= market.instruments().size()) {
-                next = 0;
-                completed++;
-            }
+            next = (next + 1) % instrumentIds.size();
         }
         return true;
     }
 
-    private void writeStart(InstrumentMarket instrument) {
+    private void writeStart(InstrumentMarket instrument, long time) {
         InstrumentDefinition definition = instrument.definition();
         started.wrapAndApplyHeader(buffer, 0, header)
                 .number(number)
-                .time(market.time())
+                .time(time)
                 .lotBaseUnits(definition.lotBaseUnits())
                 .tickQuoteUnits(definition.tickQuoteUnits())
                 .instrumentId(definition.id())
                 .baseDecimals(definition.base().decimals())
                 .quoteDecimals(definition.quote().decimals())
                 .orders(count)
-                .instruments(market.instruments().size())
+                .instruments(instrumentIds.size())
                 .symbol(definition.symbol())
                 .baseAsset(definition.base().symbol())
                 .quoteAsset(definition.quote().symbol())

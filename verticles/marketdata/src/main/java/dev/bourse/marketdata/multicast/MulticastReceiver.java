@@ -8,41 +8,53 @@ import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A library for programs that need the order book of every instrument by order. Call {@link #poll} repeatedly on one
- * thread, and read {@link #feed} between two calls.
+ * A library for programs that need the order book of every instrument of a sector by order. Call {@link #poll}
+ * repeatedly on one thread, and read {@link #feed} between two calls.
  */
 public final class MulticastReceiver implements AutoCloseable {
     private static final int FRAGMENTS = 64;
     private static final int DEFAULT_CAPACITY = 1 << 16;
 
-    private final Subscription live;
-    private final Subscription repair;
-    private final Subscription snapshots;
-    private final Publication requests;
+    private final List<LineStream> streams = new ArrayList<>();
+    private final List<Publication> requests = new ArrayList<>();
+    private final int sector;
     private final FeedReceiver feed;
-    private final FragmentHandler handler;
     private final UnsafeBuffer request =
             new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + RetransmitRequestEncoder.BLOCK_LENGTH]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final RetransmitRequestEncoder encoder = new RetransmitRequestEncoder();
 
+    private @Nullable RuntimeException failure;
+
+    private record LineStream(Subscription subscription, FragmentHandler handler) {}
+
     /**
-     * Subscribes to the feed.
+     * Joins the groups of a sector.
      *
      * @param aeron client of a media driver, which this receiver does not close
-     * @param reliable whether Aeron itself requests lost datagrams first, which is faster than requesting events
+     * @param lines the addresses of one sender, or of both
+     * @param sector 0 if the feed has no sectors
      */
-    public MulticastReceiver(Aeron aeron, MulticastChannels channels, boolean reliable, FeedListener listener) {
-        String channel = channels.receiving(reliable);
-        live = aeron.addSubscription(channel, MulticastChannels.LIVE);
-        repair = aeron.addSubscription(channel, MulticastChannels.REPAIR);
-        snapshots = aeron.addSubscription(channel, MulticastChannels.SNAPSHOTS);
-        requests = aeron.addPublication(channels.requesting(), MulticastChannels.REQUESTS);
-        feed = new FeedReceiver(DEFAULT_CAPACITY, listener, this::request);
-        handler = (buffer, offset, length, position) -> feed.onMessage(buffer, offset, length);
+    public MulticastReceiver(Aeron aeron, List<MulticastChannels> lines, int sector, FeedListener listener) {
+        this.sector = sector;
+        feed = new FeedReceiver(lines.size(), DEFAULT_CAPACITY, listener, this::request);
+        for (MulticastChannels channels : lines) {
+            int line = requests.size();
+            requests.add(aeron.addPublication(channels.requesting(), MulticastChannels.REQUESTS));
+            for (int stream : List.of(MulticastChannels.LIVE, MulticastChannels.REPAIR, MulticastChannels.SNAPSHOTS)) {
+                streams.add(new LineStream(
+                        aeron.addSubscription(channels.receiving(sector), stream),
+                        (buffer, offset, length, frame) -> onMessage(line, buffer, offset, length)));
+            }
+        }
     }
 
     /** The received market data. */
@@ -55,26 +67,38 @@ public final class MulticastReceiver implements AutoCloseable {
      *
      * @param nowNanos time of a monotonic clock
      * @return number of messages
+     * @throws IllegalStateException if a message could not be applied, so that the books may be wrong
      */
     public int poll(long nowNanos) {
-        int received = live.poll(handler, FRAGMENTS);
-        received += repair.poll(handler, FRAGMENTS);
-        received += snapshots.poll(handler, FRAGMENTS);
+        int received = 0;
+        for (LineStream stream : streams) {
+            received += stream.subscription().poll(stream.handler(), FRAGMENTS);
+        }
+        if (failure != null) {
+            throw new IllegalStateException(failure.getMessage(), failure);
+        }
         feed.work(nowNanos);
         return received;
     }
 
     @Override
     public void close() {
-        live.close();
-        repair.close();
-        snapshots.close();
-        requests.close();
+        streams.forEach(stream -> stream.subscription().close());
+        CloseHelper.closeAll(requests);
     }
 
-    private void request(long after, long until) {
-        encoder.wrapAndApplyHeader(request, 0, header).after(after).until(until);
+    /** Aeron would only log an exception of its handler. */
+    private void onMessage(int line, DirectBuffer buffer, int offset, int length) {
+        try {
+            feed.onMessage(line, buffer, offset, length);
+        } catch (RuntimeException cause) {
+            failure = cause;
+        }
+    }
+
+    private void request(int line, long after, long until) {
+        encoder.wrapAndApplyHeader(request, 0, header).after(after).until(until).sector(sector);
         // A request that cannot be sent now is repeated soon.
-        requests.offer(request);
+        requests.get(line).offer(request);
     }
 }

@@ -1,53 +1,58 @@
 package dev.bourse.marketdata.multicast;
 
 import dev.bourse.marketdata.feed.FeedPublisher;
+import dev.bourse.marketdata.feed.MessageStream;
 import dev.bourse.marketdata.market.MarketListener;
 import dev.bourse.marketdata.market.MarketModel;
 import dev.bourse.marketdata.reader.MarketReader;
+import dev.bourse.shared.telemetry.Telemetry;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
+import io.aeron.Image;
 import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
-import org.jspecify.annotations.Nullable;
 
-/** Sends the feed by multicast and answers retransmission requests. Runs on the market's thread. */
+/** Sends one line of the feed by multicast and answers retransmission requests. Runs on the market's thread. */
 public final class MulticastSender implements MarketReader.Sender {
     private static final int MAX_REQUESTS_PER_CALL = 8;
 
-    private final ExclusivePublication live;
-    private final ExclusivePublication repair;
-    private final ExclusivePublication snapshots;
+    private final List<ExclusivePublication> publications = new ArrayList<>();
     private final Subscription requests;
     private final FeedPublisher publisher;
     private final FragmentHandler onRequest;
     private final long nanosOfSnapshotMessage;
     private final AtomicLong sent = new AtomicLong();
     private final AtomicLong requested = new AtomicLong();
-    private FeedPublisher.@Nullable SnapshotLoop snapshotLoop;
+    private final AtomicLong limited = new AtomicLong();
     private long snapshotsDueAt = System.nanoTime();
 
-    /**
-     * Opens the streams.
-     *
-     * @param retainedEvents events kept for retransmission, a power of two
-     * @param snapshotMessages maximum number of snapshot messages a second
-     */
-    public MulticastSender(Aeron aeron, MulticastChannels channels, int retainedEvents, int snapshotMessages) {
-        live = aeron.addExclusivePublication(channels.sending(), MulticastChannels.LIVE);
-        repair = aeron.addExclusivePublication(channels.sending(), MulticastChannels.REPAIR);
-        snapshots = aeron.addExclusivePublication(channels.sending(), MulticastChannels.SNAPSHOTS);
+    /** Opens the streams of all sectors. */
+    public MulticastSender(Aeron aeron, MulticastOptions options) {
+        MulticastChannels channels = options.channels();
         requests = aeron.addSubscription(channels.requesting(), MulticastChannels.REQUESTS);
         publisher = new FeedPublisher(
-                retainedEvents,
-                (buffer, offset, length) -> offer(live, buffer, offset, length),
-                (buffer, offset, length) -> offer(repair, buffer, offset, length),
-                (buffer, offset, length) -> offer(snapshots, buffer, offset, length));
-        onRequest = (buffer, offset, length, header) -> publisher.onRequest(buffer, offset, length);
-        nanosOfSnapshotMessage = TimeUnit.SECONDS.toNanos(1) / snapshotMessages;
+                options.sectors(),
+                options.retransmission(),
+                sector -> new FeedPublisher.SectorStreams(
+                        open(aeron, channels, sector, MulticastChannels.LIVE),
+                        open(aeron, channels, sector, MulticastChannels.REPAIR),
+                        open(aeron, channels, sector, MulticastChannels.SNAPSHOTS)));
+        onRequest = (buffer, offset, length, header) -> publisher.onRequest(
+                ((Image) header.context()).sourceIdentity(), System.nanoTime(), buffer, offset, length);
+        nanosOfSnapshotMessage = TimeUnit.SECONDS.toNanos(1) / options.snapshotMessages();
+    }
+
+    private MessageStream open(Aeron aeron, MulticastChannels channels, int sector, int stream) {
+        ExclusivePublication publication = aeron.addExclusivePublication(channels.sending(sector, stream), stream);
+        publications.add(publication);
+        return (buffer, offset, length) -> offer(publication, buffer, offset, length);
     }
 
     /** The listener for market events. */
@@ -58,8 +63,7 @@ public final class MulticastSender implements MarketReader.Sender {
     /** Sends snapshots of this market from now on. */
     @Override
     public void follow(MarketModel market) {
-        publisher.begin(market.number());
-        snapshotLoop = publisher.snapshotLoop(market);
+        publisher.follow(market);
     }
 
     /** The sender without its sockets, for its counters. */
@@ -67,14 +71,11 @@ public final class MulticastSender implements MarketReader.Sender {
         return publisher;
     }
 
-    /** Messages sent. Safe for all threads. */
-    public long sent() {
-        return sent.get();
-    }
-
-    /** Retransmission requests received. Safe for all threads. */
-    public long requested() {
-        return requested.get();
+    /** Registers the metrics. */
+    public void measure(Telemetry telemetry) {
+        telemetry.gauge("marketdata.multicast.sent", "messages sent by multicast", sent::get);
+        telemetry.gauge("marketdata.multicast.requests", "retransmission requests received", requested::get);
+        telemetry.gauge("marketdata.multicast.limited", "requests of receivers above their rate", limited::get);
     }
 
     @Override
@@ -84,31 +85,23 @@ public final class MulticastSender implements MarketReader.Sender {
 
     @Override
     public int work(long nowNanos) {
-        FeedPublisher.SnapshotLoop loop = snapshotLoop;
-        if (loop == null) {
-            return 0;
-        }
         int done = requests.poll(onRequest, MAX_REQUESTS_PER_CALL);
         requested.lazySet(publisher.requests());
-        int due = 0;
-        if (snapshots.isConnected()) {
-            due = (int) Math.min(256, Math.max(0, (nowNanos - snapshotsDueAt) / nanosOfSnapshotMessage));
-        }
+        limited.lazySet(publisher.limited());
+        int due = Math.clamp((nowNanos - snapshotsDueAt) / nanosOfSnapshotMessage, 0, 256);
         if (due > 0) {
             snapshotsDueAt = nowNanos;
         }
-        return done + publisher.work(nowNanos, loop, due);
+        return done + publisher.work(nowNanos, due);
     }
 
     @Override
     public void close() {
-        live.close();
-        repair.close();
-        snapshots.close();
+        CloseHelper.closeAll(publications);
         requests.close();
     }
 
-    /** Without subscribers, a message counts as sent. */
+    /** Without subscribers, an event counts as sent, and snapshots wait. */
     private boolean offer(ExclusivePublication to, DirectBuffer buffer, int offset, int length) {
         long position = to.offer(buffer, offset, length);
         if (position > 0) {
@@ -116,7 +109,7 @@ public final class MulticastSender implements MarketReader.Sender {
             return true;
         }
         if (position == Publication.NOT_CONNECTED) {
-            return true;
+            return to.streamId() != MulticastChannels.SNAPSHOTS;
         }
         if (position == Publication.CLOSED || position == Publication.MAX_POSITION_EXCEEDED) {
             throw new IllegalStateException(

@@ -9,6 +9,7 @@ import dev.bourse.marketdata.market.MarketModel;
 import dev.bourse.marketdata.market.RandomMarket;
 import dev.bourse.marketdata.protocol.MessageHeaderEncoder;
 import dev.bourse.marketdata.protocol.RetransmitRequestEncoder;
+import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import net.jqwik.api.Example;
@@ -31,7 +32,7 @@ class FeedPropertyTest {
         final MarketModel market;
         final FeedReceiver receiver;
         final UnsafeBuffer requestBuffer = new UnsafeBuffer(new byte[64]);
-        private final FeedPublisher.SnapshotLoop snapshotLoop;
+
         boolean disconnected;
         boolean requestsLost;
         long now;
@@ -41,28 +42,31 @@ class FeedPropertyTest {
             randomMarket = new RandomMarket(seed);
             random = new SplittableRandom(seed);
             this.lossPerMille = lossPerMille;
-            publisher = new FeedPublisher(kept, this::deliver, this::deliver, this::deliver);
+            publisher = new FeedPublisher(
+                    new FeedSectors(List.of()),
+                    new FeedPublisher.Retransmission(kept, 20_000),
+                    sector -> new FeedPublisher.SectorStreams(this::deliver, this::deliver, this::deliver));
             market = new MarketModel(MarketLimits.DEFAULTS, publisher.listener());
-            snapshotLoop = publisher.snapshotLoop(market);
-            receiver = new FeedReceiver(1 << 14, new FeedListener() {}, this::request);
+            publisher.follow(market);
+            receiver = new FeedReceiver(1, 1 << 14, new FeedListener() {}, this::request);
         }
 
         boolean deliver(DirectBuffer buffer, int offset, int length) {
             if (disconnected || random.nextInt(1000) < lossPerMille) {
                 dropped++;
             } else {
-                receiver.onMessage(buffer, offset, length);
+                receiver.onMessage(0, buffer, offset, length);
             }
             return true;
         }
 
-        void request(long after, long until) {
+        void request(int line, long after, long until) {
             new RetransmitRequestEncoder()
                     .wrapAndApplyHeader(requestBuffer, 0, new MessageHeaderEncoder())
                     .after(after)
                     .until(until);
             if (!requestsLost) {
-                publisher.onRequest(requestBuffer, 0, requestBuffer.capacity());
+                publisher.onRequest("receiver", now, requestBuffer, 0, requestBuffer.capacity());
             }
         }
 
@@ -73,18 +77,20 @@ class FeedPropertyTest {
 
         void settle() {
             now += STEP_NANOS;
-            publisher.work(now, snapshotLoop, 200);
+            publisher.work(now, 200);
             receiver.work(now);
         }
 
         void settleUntilComplete() {
-            for (int i = 0; i < 2_000 && !(receiver.isComplete() && receiver.number() == publisher.lastNumber()); i++) {
+            for (int i = 0;
+                    i < 2_000 && !(receiver.isComplete() && receiver.number() == publisher.lastNumber(0));
+                    i++) {
                 settle();
             }
         }
 
         void compare() {
-            assertThat(receiver.number()).isEqualTo(publisher.lastNumber());
+            assertThat(receiver.number()).isEqualTo(publisher.lastNumber(0));
             assertThat(receiver.instruments()).hasSize(RandomMarket.INSTRUMENTS);
             for (InstrumentMarket instrument : market.instruments()) {
                 int id = instrument.definition().id();
@@ -106,7 +112,7 @@ class FeedPropertyTest {
         for (int i = 0; i < COMMANDS; i += 4) {
             link.step(4);
             if (link.receiver.isComplete()
-                    && link.receiver.number() == link.publisher.lastNumber()
+                    && link.receiver.number() == link.publisher.lastNumber(0)
                     && link.receiver.instruments().size() == RandomMarket.INSTRUMENTS) {
                 link.compare();
                 compared++;
@@ -167,8 +173,8 @@ class FeedPropertyTest {
         link.step(500);
         link.settleUntilComplete();
         link.disconnected = true;
-        long before = link.publisher.lastNumber();
-        while (link.publisher.lastNumber() == before) {
+        long before = link.publisher.lastNumber(0);
+        while (link.publisher.lastNumber(0) == before) {
             link.step(1);
         }
         link.disconnected = false;

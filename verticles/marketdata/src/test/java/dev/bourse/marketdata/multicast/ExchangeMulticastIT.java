@@ -22,6 +22,7 @@ import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.DisplayName;
@@ -78,8 +79,9 @@ class ExchangeMulticastIT {
                 MediaDriver far = loss.driver();
                 Aeron sending = Aeron.connect(new Aeron.Context().aeronDirectoryName(near.aeronDirectoryName()));
                 Aeron receiving = Aeron.connect(new Aeron.Context().aeronDirectoryName(far.aeronDirectoryName()));
-                MulticastSender sender = new MulticastSender(sending, channels, 1 << 14, 20_000);
-                MulticastReceiver receiver = new MulticastReceiver(receiving, channels, false, new FeedListener() {})) {
+                MulticastSender sender = new MulticastSender(sending, MulticastIT.options(channels));
+                MulticastReceiver receiver =
+                        new MulticastReceiver(receiving, List.of(channels), 0, new FeedListener() {})) {
             MarketModel market = new MarketModel(MarketLimits.DEFAULTS, sender.listener());
             sender.follow(market);
             Runnable turn = () -> {
@@ -98,7 +100,7 @@ class ExchangeMulticastIT {
                                 twin.view(), instrument.definition().id()))
                         .isNotEmpty();
             }
-            assertThat(receiver.feed().number()).isEqualTo(sender.publisher().lastNumber());
+            assertThat(receiver.feed().number()).isEqualTo(sender.publisher().lastNumber(0));
             assertThat(receiver.feed().instruments()).hasSize(INSTRUMENTS);
             for (ReceivedInstrument instrument : receiver.feed().instruments().values()) {
                 assertThat(BookText.of(instrument.book()))
@@ -125,6 +127,7 @@ class ExchangeMulticastIT {
 
     private static boolean isComplete(MulticastReceiver receiver, MulticastSender sender) {
         return receiver.feed().isComplete()
-                && receiver.feed().number() == sender.publisher().lastNumber();
+                && receiver.feed().instruments().size() == INSTRUMENTS
+                && receiver.feed().number() == sender.publisher().lastNumber(0);
     }
 }

@@ -1,0 +1,136 @@
+package dev.bourse.marketdata.multicast;
+
+import dev.bourse.marketdata.feed.FeedReport;
+import dev.bourse.marketdata.feed.FeedSectors;
+import dev.bourse.shared.time.Clock;
+import io.aeron.Aeron;
+import java.io.File;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code ./bourse multicast}: follows the feed and prints its gaps. */
+@Command(
+        name = "./bourse multicast",
+        sortOptions = false,
+        description = "Follows the multicast feed on both lines, and shows its gaps.",
+        footer = "The exit code is 1 if events were lost or a sector had no heartbeat.")
+public final class MulticastCommand implements Callable<Integer> {
+
+    private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    @Option(names = "--sectors", split = ",", paramLabel = "N", description = "Numbers of sectors. Default: all.")
+    private List<Integer> chosen = new ArrayList<>();
+
+    @Option(
+            names = "--line",
+            paramLabel = "GROUP,REQUESTS,INTERFACE",
+            description = "Addresses of a sender, once for each. Default: lines A and B of this machine.")
+    private List<MulticastChannels> lines = new ArrayList<>(
+            List.of(MulticastChannels.DefaultLine.A.channels(), MulticastChannels.DefaultLine.B.channels()));
+
+    @Option(names = "--seconds", paramLabel = "N", description = "Ends after this time. Default: never.")
+    private long seconds = Long.MAX_VALUE;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Shows this text.")
+    boolean help;
+
+    private final List<FollowedSector> sectors = new ArrayList<>();
+
+    private record FollowedSector(MulticastReceiver receiver, FeedReport report) {}
+
+    /** Runs the command, and returns its exit code. */
+    public static int run(String... arguments) {
+        return new CommandLine(new MulticastCommand())
+                .registerConverter(MulticastChannels.class, MulticastCommand::line)
+                .setExecutionExceptionHandler((failure, command, parsed) -> {
+                    command.getErr().println("bourse: " + failure.getMessage());
+                    return 1;
+                })
+                .execute(arguments);
+    }
+
+    @Override
+    public Integer call() {
+        if (chosen.stream().anyMatch(sector -> sector < 0 || sector >= FeedSectors.MAX)) {
+            throw new IllegalArgumentException(
+                    "--sectors is " + chosen + ", allowed are 0 to " + (FeedSectors.MAX - 1));
+        }
+        try (EmbeddedMediaDriver driver = new EmbeddedMediaDriver()) {
+            // After Ctrl-C, the files of the driver would stay in shared memory.
+            File files = driver.aeron().context().aeronDirectory();
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> IoUtil.delete(files, true)));
+            chosen.forEach(sector -> join(driver.aeron(), sector));
+            follow(driver.aeron());
+        }
+        return sectors.stream()
+                        .map(sector -> sector.receiver().feed())
+                        .allMatch(feed -> feed.sector().isPresent() && feed.losses() == 0)
+                ? 0
+                : 1;
+    }
+
+    private void follow(Aeron aeron) {
+        IdleStrategy idle = new SleepingMillisIdleStrategy(1);
+        long start = System.nanoTime();
+        long reported = start;
+        long now;
+        do {
+            now = System.nanoTime();
+            if (chosen.isEmpty() && sectors.size() < announcedSectors()) {
+                join(aeron, sectors.size());
+            }
+            int received = 0;
+            for (FollowedSector sector : sectors) {
+                received += sector.receiver().poll(now);
+            }
+            if (now - reported >= REPORT_NANOS) {
+                reported = now - (now - start) % REPORT_NANOS;
+                sectors.forEach(
+                        sector -> sector.report().summarise(sector.receiver().feed()));
+            }
+            idle.idle(received);
+        } while (now - start < TimeUnit.SECONDS.toNanos(seconds));
+    }
+
+    /** The heartbeat of sector 0 has the number of sectors. */
+    private int announcedSectors() {
+        return sectors.stream()
+                .findFirst()
+                .flatMap(first -> first.receiver().feed().sector())
+                .map(first -> Math.min(first.sectors(), FeedSectors.MAX))
+                .orElse(1);
+    }
+
+    private void join(Aeron aeron, int sector) {
+        FeedReport report = new FeedReport(sector, MulticastCommand::print);
+        sectors.add(new FollowedSector(new MulticastReceiver(aeron, lines, sector, report), report));
+    }
+
+    private static void print(String text) {
+        System.out.printf(
+                "%1$tT.%1$tL %2$s%n",
+                Instant.ofEpochMilli(Clock.SYSTEM.millis()).atZone(ZoneOffset.UTC), text);
+    }
+
+    private static MulticastChannels line(String text) {
+        String[] parts = text.split(",", -1);
+        if (parts.length != 3) {
+            throw new CommandLine.TypeConversionException(
+                    "'" + text + "' is not like 224.20.30.39:40456,localhost:40457,localhost");
+        }
+        return new MulticastChannels(parts[0], parts[1], parts[2]);
+    }
+}

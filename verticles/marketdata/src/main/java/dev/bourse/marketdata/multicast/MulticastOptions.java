@@ -1,0 +1,58 @@
+package dev.bourse.marketdata.multicast;
+
+import dev.bourse.marketdata.feed.FeedPublisher;
+import dev.bourse.marketdata.feed.FeedSectors;
+import dev.bourse.shared.config.Settings;
+import java.util.List;
+import org.agrona.BitUtil;
+
+/**
+ * The options of a sender.
+ *
+ * @param channels {@code marketdata.multicast-line}, {@code -group}, {@code -requests}, {@code -interface}
+ * @param sectors {@code marketdata.multicast-sectors}
+ * @param retransmission {@code marketdata.multicast-kept}, {@code -retransmit-rate}
+ * @param snapshotMessages {@code marketdata.multicast-snapshot-rate}: snapshot messages a second of each sector
+ */
+public record MulticastOptions(
+        MulticastChannels channels,
+        FeedSectors sectors,
+        FeedPublisher.Retransmission retransmission,
+        int snapshotMessages) {
+
+    /** Reads the options. Invalid values are reported as faults of the settings. */
+    public static MulticastOptions from(Settings settings) {
+        FeedSectors sectors = sectors(settings);
+        int kept = settings.integer("marketdata.multicast-kept", 65_536, 1_024, 4_194_304);
+        int rate = settings.integer("marketdata.multicast-retransmit-rate", 20_000, 100, 10_000_000);
+        return new MulticastOptions(
+                channels(settings, sectors),
+                sectors,
+                new FeedPublisher.Retransmission(BitUtil.findNextPositivePowerOfTwo(kept), rate),
+                settings.integer("marketdata.multicast-snapshot-rate", 5_000, 100, 1_000_000));
+    }
+
+    private static FeedSectors sectors(Settings settings) {
+        try {
+            return new FeedSectors(settings.list("marketdata.multicast-sectors", List.of()));
+        } catch (IllegalArgumentException wrong) {
+            settings.fault("marketdata.multicast-sectors", String.valueOf(wrong.getMessage()));
+            return new FeedSectors(List.of());
+        }
+    }
+
+    private static MulticastChannels channels(Settings settings, FeedSectors sectors) {
+        MulticastChannels defaults = settings.choice("marketdata.multicast-line", MulticastChannels.DefaultLine.A)
+                .channels();
+        MulticastChannels channels = new MulticastChannels(
+                settings.text("marketdata.multicast-group", defaults.group()),
+                settings.text("marketdata.multicast-requests", defaults.requests()),
+                settings.text("marketdata.multicast-interface", defaults.networkInterface()));
+        try {
+            channels.groupOf(sectors.count() - 1);
+        } catch (IllegalArgumentException wrong) {
+            settings.fault("marketdata.multicast-group", String.valueOf(wrong.getMessage()));
+        }
+        return channels;
+    }
+}
