@@ -25,6 +25,9 @@ public record Entrance(
         Signatures signatures,
         RateLimiter rates,
         Audit audit) {
+    /** Closes a connection whose client does not even read its logout. Heartbeats are more frequent. */
+    private static final int WRITE_TIMEOUT_SECONDS = 600;
+
     static Entrance of(
             Vertx vertx, GatewayOptions options, Signatures signatures, Audit audit, Clock clock, Telemetry telemetry) {
         return new Entrance(
@@ -40,7 +43,8 @@ public record Entrance(
         NetServerOptions options = new NetServerOptions()
                 .setHost(address.host())
                 .setPort(address.port())
-                .setTcpNoDelay(true);
+                .setTcpNoDelay(true)
+                .setWriteIdleTimeout(WRITE_TIMEOUT_SECONDS);
         return certificate
                 .map(files -> files.load().map(keys -> options.setSsl(true).setKeyCertOptions(keys)))
                 .orElseGet(() -> Future.succeededFuture(options))

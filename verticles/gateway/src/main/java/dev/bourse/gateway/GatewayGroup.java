@@ -267,6 +267,9 @@ public final class GatewayGroup implements Group {
         String scheme = options.tls().isPresent() ? "https://" : "http://";
         String address = scheme + options.address().withPort(port) + "/";
         LOG.info("listening for orders at {}", address);
+        if (binaryPort() != 0) {
+            LOG.info("listening for binary orders at {}", options.address().withPort(binaryPort()));
+        }
         Path password = options.storage().folder().resolve(FirstOperator.FILE);
         announcement = "The exchange accepts orders at " + address
                 + (Files.exists(password)

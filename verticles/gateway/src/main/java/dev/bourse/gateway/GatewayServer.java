@@ -31,7 +31,6 @@ import dev.bourse.gateway.socket.Sockets;
 import dev.bourse.shared.access.Role;
 import dev.bourse.shared.config.store.ConfigurationService;
 import dev.bourse.shared.http.AllowedOrigins;
-import dev.bourse.shared.http.Certificate;
 import dev.bourse.shared.http.Contract;
 import dev.bourse.shared.http.HttpListener;
 import dev.bourse.shared.http.Reply;
@@ -279,14 +278,17 @@ public final class GatewayServer extends VerticleBase {
                 .setUseAlpn(false);
         HttpListener listener =
                 new HttpListener(vertx, "gateway", http).clock(clock).connections(shared.guard()::connected);
-        Optional<Certificate> certificate = parts().entrance().certificate();
-        certificate.ifPresent(listener::certificate);
+        Entrance entrance = parts().entrance();
+        entrance.certificate().ifPresent(listener::certificate);
         Future<?> started = listener.start(router).onSuccess(server -> port = server.actualPort());
         OptionalInt binary = options.network().binaryPort();
         return binary.isEmpty()
                 ? started
-                : started.compose(server -> new BinaryServer(context, shared, telemetry)
-                                .listen(options.address().withPort(binary.getAsInt()), certificate))
+                : started.compose(server -> entrance.listen(
+                                vertx,
+                                "gateway.binary-port",
+                                options.address().withPort(binary.getAsInt()),
+                                new BinaryServer(context, shared, telemetry).start()))
                         .onSuccess(actual -> binaryPort = actual);
     }
 }

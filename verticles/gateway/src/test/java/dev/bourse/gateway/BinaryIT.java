@@ -172,7 +172,40 @@ class BinaryIT {
         assertThat(place(member, order -> buy(order, "a").price(-1))).isEqualTo("400 invalid-field price");
         assertThat(place(member, order -> buy(order, "a").side(Side.NULL_VAL))).isEqualTo("400 invalid-field side");
         assertThat(place(member, order -> buy(order, "a").account(sellerAccount)))
-                .endsWith("account");
+                .isEqualTo("403 not-allowed account");
+    }
+
+    @Test
+    void aBrokerTradesForItsCustomersOnOneConnection() throws Exception {
+        int firm = gateway.call("PUT", "/v1/firms", operator, JsonObject.of("name", "Broker", "maxAccounts", 2))
+                .json()
+                .getInteger("firm");
+        post(
+                "/v1/firms/" + firm + "/accounts",
+                JsonObject.of("accounts", List.of(Map.of("name", "a"), Map.of("name", "b"))));
+        post(
+                "/v1/firms/" + firm + "/members",
+                JsonObject.of("user", "broker", "password", TestGateway.PASSWORD, "role", "trader"));
+        post("/v1/deposit", TestGateway.deposit(firm + 1, "USD", "1000", 1));
+        post("/v1/deposit", TestGateway.deposit(firm + 2, "USD", "1000", 1));
+        key = key(gateway.logIn("broker", TestGateway.PASSWORD), "read", "trade");
+        BinaryMember broker = loggedOn(logon -> logon.cancelOnDisconnect(Flag.YES));
+
+        assertThat(place(broker, order -> buy(order, "a"))).isEqualTo("400 missing-field account");
+        assertThat(place(broker, order -> buy(order, "a").account(firm + 1))).isEqualTo("confirmed");
+        assertThat(place(broker, order -> buy(order, "b").account(firm + 2))).isEqualTo("confirmed");
+        broker.client.replace(
+                change -> change.account(firm + 2).clientOrderId("b").quantity(5));
+        assertThat(broker.answer()).isEqualTo("confirmed");
+        broker.close();
+
+        assertThat(subscribed(0).events(5))
+                .containsExactlyInAnyOrder(
+                        "a accepted 10 at 990",
+                        "b accepted 10 at 990",
+                        "b replaced 5 at 990",
+                        "a cancelled 10, disconnected",
+                        "b cancelled 5, disconnected");
     }
 
     @Test
@@ -261,6 +294,10 @@ class BinaryIT {
     private static String place(BinaryMember member, Consumer<PlaceOrderEncoder> order) throws IOException {
         member.client.place(order);
         return member.answer();
+    }
+
+    private static void post(String path, JsonObject body) {
+        assertThat(gateway.call("POST", path, operator, body).code()).isEmpty();
     }
 
     private static void sellOneShareAt50() {

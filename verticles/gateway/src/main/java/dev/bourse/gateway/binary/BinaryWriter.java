@@ -25,7 +25,7 @@ import java.util.Objects;
 import org.agrona.ExpandableArrayBuffer;
 
 /** Encodes the messages for one connection, and collects them for one write. */
-public final class BinaryWriter {
+final class BinaryWriter {
 
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -33,12 +33,12 @@ public final class BinaryWriter {
     private int length;
 
     /** @param firstMessage called before the first message after each {@link #take} */
-    public BinaryWriter(Runnable firstMessage) {
+    BinaryWriter(Runnable firstMessage) {
         this.firstMessage = firstMessage;
     }
 
     /** Removes and returns the collected messages. */
-    public Buffer take() {
+    Buffer take() {
         Buffer bytes = Buffer.buffer(length).appendBytes(buffer.byteArray(), 0, length);
         buffer.setMemory(0, length, (byte) 0);
         length = 0;
@@ -50,7 +50,7 @@ public final class BinaryWriter {
     }
 
     /** Adds the answer to a request, from the body of the REST API's reply. */
-    public void confirmed(long requestId, JsonObject reply) {
+    void confirmed(long requestId, JsonObject reply) {
         new ConfirmedEncoder()
                 .wrapAndApplyHeader(buffer, append(ConfirmedEncoder.BLOCK_LENGTH), header)
                 .requestId(requestId)
