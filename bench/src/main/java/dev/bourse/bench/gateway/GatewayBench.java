@@ -23,7 +23,7 @@ import org.agrona.IoUtil;
  */
 public final class GatewayBench {
     /** Removes the rate limits, because all requests come from one address. */
-    private static final List<String> UNLIMITED = List.of(
+    static final List<String> UNLIMITED = List.of(
             "gateway.address-rate=10000000",
             "gateway.caller-rate=10000000",
             "gateway.max-nonces=20000000",

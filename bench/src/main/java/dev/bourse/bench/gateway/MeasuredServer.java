@@ -2,6 +2,7 @@ package dev.bourse.bench.gateway;
 
 import dev.bourse.exchange.sequencer.NodeOptions;
 import dev.bourse.exchange.sequencer.SequencerNode;
+import dev.bourse.fix.FixGroup;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.servers.EmbeddedPostgres;
 import dev.bourse.shared.config.Settings;
@@ -36,6 +37,8 @@ final class MeasuredServer {
             port = gateway(kind, folder, Integer.parseInt(arguments[2]), settings);
         } else {
             Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+            System.out.println("fix "
+                    + NullAcceptor.start(vertx, kind == ServerKind.CONTRACT).await(60, TimeUnit.SECONDS));
             port = NullServer.start(vertx, kind == ServerKind.CONTRACT).await(60, TimeUnit.SECONDS);
         }
         System.out.println("ready " + port);
@@ -84,6 +87,14 @@ final class MeasuredServer {
         if (!read.faults().isEmpty()) {
             throw new IllegalArgumentException(read.faults().toString());
         }
+        startFix(group);
         return group.port();
+    }
+
+    private static void startFix(GatewayGroup gateway) throws TimeoutException {
+        FixGroup fix = new FixGroup(gateway);
+        fix.deploy(Clock.SYSTEM, new PrometheusTelemetry(), Settings.of(Map.of("fix.port", "0")))
+                .await(60, TimeUnit.SECONDS);
+        System.out.println("fix " + fix.port());
     }
 }

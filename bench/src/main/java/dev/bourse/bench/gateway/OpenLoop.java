@@ -19,7 +19,8 @@ final class OpenLoop implements Connection.AnswerListener, AutoCloseable {
 
     private final List<? extends Connection> connections;
     private final Selector selector;
-    private final IdleStrategy idle = new SleepingIdleStrategy(PARK_NANOS);
+    private final IdleStrategy idle;
+    private final boolean paced;
     private final Histogram latencies = new Histogram(TimeUnit.MINUTES.toNanos(5), 3);
     private int next;
     private long accepted;
@@ -46,6 +47,13 @@ final class OpenLoop implements Connection.AnswerListener, AutoCloseable {
             Histogram latencies) {}
 
     OpenLoop(List<? extends Connection> connections) throws IOException {
+        this(connections, 0);
+    }
+
+    /** @param pauseNanos the pause after each round, or 0 to pause only without work */
+    OpenLoop(List<? extends Connection> connections, long pauseNanos) throws IOException {
+        paced = pauseNanos > 0;
+        idle = new SleepingIdleStrategy(paced ? pauseNanos : PARK_NANOS);
         this.connections = connections;
         selector = Selector.open();
         for (Connection connection : connections) {
@@ -137,8 +145,8 @@ final class OpenLoop implements Connection.AnswerListener, AutoCloseable {
     }
 
     private void poll(boolean worked) throws IOException {
-        int ready = selector.selectNow();
-        if (ready == 0 && !worked) {
+        int ready = paced ? 0 : selector.selectNow();
+        if (ready == 0 && (paced || !worked)) {
             idle.idle();
             ready = selector.selectNow();
         }

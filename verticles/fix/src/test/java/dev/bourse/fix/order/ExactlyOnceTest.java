@@ -1,0 +1,95 @@
+package dev.bourse.fix.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.fix.message.FixFrames;
+import dev.bourse.gateway.model.EventRing;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
+/** Processes die at any moment, commands are lost, and processes that were thought dead send theirs again. */
+class ExactlyOnceTest {
+    @Property(tries = 40)
+    void eachStoredRequestIsAnsweredOnceAndEachEventOfAnOrderIsReportedOnceInOrder(@ForAll long seed) {
+        SimulatedSession session = new SimulatedSession();
+
+        List<String> requests = trade(session, new Random(seed));
+        session.die();
+        session.settle();
+
+        assertThat(session.reporter.requests().size()).isZero();
+        assertThat(fields(session, ExactlyOnceTest::answersARequest, 11)).containsExactlyInAnyOrderElementsOf(requests);
+        EventRing events = session.model().account(1).orElseThrow().events();
+        assertThat(fields(session, message -> FixFrames.field(message, 150).matches("[045F]"), 17))
+                .isEqualTo(IntStream.range(0, events.size())
+                        .mapToObj(index -> String.valueOf(events.get(index).sequence()))
+                        .toList());
+        assertThat(session.model().account(1).orElseThrow().orders(0))
+                .allSatisfy(order -> assertThat(fields(
+                                        session,
+                                        message -> message.contains("\00137=" + order.id() + "\001")
+                                                && message.contains("\00135=8"),
+                                        14)
+                                .getLast())
+                        .isEqualTo(String.valueOf(order.filled())));
+    }
+
+    /** Returns the ClOrdIDs of the requests that were stored. */
+    private static List<String> trade(SimulatedSession session, Random random) {
+        List<String> requests = new ArrayList<>();
+        int stored = 0;
+        for (int step = 0; step < 250; step++) {
+            session.nowMillis += random.nextInt(1_500);
+            switch (random.nextInt(12)) {
+                case 0, 1, 2 -> {
+                    session.receive(request(requests.size(), random));
+                    requests.add("r" + requests.size());
+                }
+                case 3, 4 -> {
+                    session.store(random.nextInt(4) == 0);
+                    stored = requests.size();
+                }
+                case 5, 6 -> session.sendCommands(() -> random.nextInt(6) > 0);
+                case 7, 8 -> session.readOutputs(random.nextInt(session.outputs.size()));
+                case 9 -> session.sell(1 + random.nextInt(4));
+                case 10 ->
+                    session.commands.stream()
+                            .filter(any -> random.nextBoolean())
+                            .forEach(session::apply);
+                default -> {
+                    session.die();
+                    requests.subList(stored, requests.size()).clear();
+                }
+            }
+        }
+        return requests.subList(0, stored);
+    }
+
+    private static String request(int number, Random random) {
+        String fields = "|11=r" + number + "|44=100|38=" + random.nextInt(9);
+        String original = "|41=r" + (number - 1 - random.nextInt(4));
+        return switch (random.nextInt(10)) {
+            case 0 -> "35=q|530=7" + fields;
+            case 1, 2 -> "35=F" + fields + original;
+            case 3, 4, 5 -> "35=G" + fields + original;
+            default -> "35=D" + fields;
+        };
+    }
+
+    private static boolean answersARequest(String message) {
+        return FixFrames.field(message, 150).matches("[08]?")
+                || !FixFrames.field(message, 41).isEmpty();
+    }
+
+    private static List<String> fields(SimulatedSession session, Predicate<String> messages, int tag) {
+        return session.delivered.stream()
+                .filter(messages)
+                .map(message -> FixFrames.field(message, tag))
+                .toList();
+    }
+}

@@ -1,0 +1,219 @@
+package dev.bourse.fix.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.exchange.envelope.CommandBatchEncoder;
+import dev.bourse.exchange.envelope.MessageHeaderEncoder;
+import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.exchange.protocol.OrderType;
+import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.exchange.session.Messages;
+import dev.bourse.exchange.session.SequencedExchange;
+import dev.bourse.fix.message.FixBody;
+import dev.bourse.fix.message.FixFrames;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.model.ReadModel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import quickfix.FieldNotFound;
+import quickfix.Message;
+import quickfix.SessionID;
+
+/** A session of account 1 with the real sequencer and core. The test decides when it stores, sends, reads and dies. */
+final class SimulatedSession implements OrderClient, SequencedExchange.Listener {
+    static final long LIFETIME_MILLIS = 30_000;
+    private static final int STREAM = 7;
+
+    /** The messages that were stored, and the commands that were ever sent. */
+    final List<String> delivered = new ArrayList<>();
+
+    final List<byte[]> commands = new ArrayList<>();
+    final List<UnsafeBuffer> outputs = new ArrayList<>();
+    long nowMillis = 1_700_000_000_000L;
+    OrderReporter reporter = new OrderReporter(this, STREAM, false);
+
+    private final FixFrames frames = new FixFrames(new SessionID("FIX.4.4", "BOURSE", "CLIENT"));
+    private final ReadModel model = new ReadModel(new ReadModel.Bounds(1_000, 1_000), event -> {});
+    private final UnsafeBuffer command = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
+    private final CommandWriter writer = new CommandWriter(command);
+    private final List<String> unstored = new ArrayList<>();
+    private final List<byte[]> journal = new ArrayList<>();
+    private SequencedExchange exchange = new SequencedExchange(16, this);
+    private ReportRouter router = new ReportRouter(0);
+    private long reported;
+    private long sequence;
+
+    SimulatedSession() {
+        operate(writer.market().addAsset(0, 1, 2, "USD"));
+        operate(writer.market().addAsset(0, 2, 0, "ACME"));
+        operate(writer.market().addInstrument(0, 1, 2, 1, 0, 10, 1, 1, "ACME"));
+        operate(writer.market().changePhase(0, 1, Phase.CONTINUOUS));
+        for (int account = 1; account <= 2; account++) {
+            operate(writer.openAccount(0, account));
+            operate(writer.changeKyc(0, account, Kyc.VERIFIED));
+            operate(writer.deposit(0, account, account, 100_000_000, 1));
+        }
+        reporter.begin();
+        reporter.follow(router);
+        store(true);
+    }
+
+    /** Takes a message with the fields of a limit order to buy, unless it has others. */
+    void receive(String fields) {
+        Message message = new Message();
+        for (String field : ("55=ACME|40=2|" + (fields.startsWith("35=q") ? "" : "54=1|") + fields).split("\\|", -1)) {
+            String[] parts = field.split("=", 2);
+            int tag = Integer.parseInt(parts[0]);
+            (Set.of(52, 97, 122).contains(tag) ? message.getHeader() : message).setString(tag, parts[1]);
+        }
+        try {
+            new OrderMessages(this, reporter).handle(message.getString(35), message, nowMillis);
+        } catch (FieldNotFound missing) {
+            throw new AssertionError(missing);
+        }
+    }
+
+    void store(boolean checkpoint) {
+        if (checkpoint) {
+            journal.clear();
+        }
+        journal.add(checkpoint ? reporter.checkpoint() : reporter.requests().saveNew());
+        reported = reporter.reported();
+        delivered.addAll(unstored);
+        unstored.clear();
+        reporter.requests().onStored();
+    }
+
+    void sendCommands(BooleanSupplier arrives) {
+        reporter.requests().send(nowMillis, LIFETIME_MILLIS, sent -> {
+            if (arrives.getAsBoolean()) {
+                apply(sent);
+            }
+            return commands.add(sent);
+        });
+    }
+
+    void readOutputs(int most) {
+        for (int read = 0; read < most && router.number() < outputs.size(); read++) {
+            router.onOutput(outputs.get((int) router.number()), 0);
+        }
+    }
+
+    /** Loses all that is not stored. Another process continues. */
+    void die() {
+        unstored.clear();
+        reporter = new OrderReporter(this, STREAM, false);
+        reporter.resume(journal.getFirst(), journal.subList(1, journal.size()), reported);
+        router = new ReportRouter(0);
+        reporter.follow(router);
+    }
+
+    void restartExchangeFromSnapshot() {
+        EntryBytes snapshot = new EntryBytes();
+        exchange.save(snapshot);
+        exchange = new SequencedExchange(16, this);
+        exchange.load(new EntryBytes(snapshot.written()));
+    }
+
+    /** Does all that is due, and returns the new messages. */
+    List<String> settle() {
+        int before = delivered.size();
+        store(false);
+        sendCommands(() -> true);
+        readOutputs(Integer.MAX_VALUE);
+        store(false);
+        return List.copyOf(delivered.subList(before, delivered.size()));
+    }
+
+    /** Account 2 sells at 100 to the orders in the book. */
+    void sell(long quantity) {
+        writer.place(0, 2, 1)
+                .side(Side.SELL)
+                .orderType(OrderType.LIMIT)
+                .timeInForce(TimeInForce.IOC)
+                .price(10_000)
+                .quantity(quantity);
+        operate(CommandWriter.PLACE);
+    }
+
+    void endDay() {
+        operate(writer.market().endDay(0));
+    }
+
+    void apply(byte[] sent) {
+        UnsafeBuffer batch = new UnsafeBuffer(new byte[512]);
+        int start = new CommandBatchEncoder()
+                .wrapAndApplyHeader(batch, 0, new MessageHeaderEncoder())
+                .clientId(1)
+                .firstSequence(++sequence)
+                .answeredBelow(sequence)
+                .limit();
+        batch.putBytes(start, sent);
+        assertThat(exchange.apply(batch, 0, start + sent.length, 1, nowMillis * 1_000))
+                .isTrue();
+    }
+
+    private void operate(int length) {
+        exchange.apply(command, 0, length, nowMillis * 1_000);
+    }
+
+    @Override
+    public void onAnswers(DirectBuffer buffer, int length, boolean refused) {}
+
+    @Override
+    public void onOutputs(long first, int count, DirectBuffer buffer, int length) {
+        for (int at = Messages.lengthAt(buffer, 0, length);
+                at < length;
+                at += outputs.getLast().capacity()) {
+            byte[] output = new byte[Messages.lengthAt(buffer, at, length)];
+            buffer.getBytes(at, output);
+            outputs.add(new UnsafeBuffer(output));
+            model.onOutput(buffer, at, output.length);
+        }
+    }
+
+    @Override
+    public ReadModel model() {
+        return model;
+    }
+
+    @Override
+    public boolean isFix50() {
+        return false;
+    }
+
+    @Override
+    public void admit(Call call) {}
+
+    @Override
+    public int tradingAccount(int named) {
+        return 1;
+    }
+
+    @Override
+    public boolean mayRead(int account) {
+        return account == 1;
+    }
+
+    @Override
+    public long connectionId() {
+        return 0;
+    }
+
+    @Override
+    public String nextExecId() {
+        return "own-" + (delivered.size() + unstored.size());
+    }
+
+    @Override
+    public void send(FixBody message) {
+        unstored.add(frames.frame(message, 1, nowMillis));
+    }
+}
