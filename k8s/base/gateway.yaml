@@ -88,6 +88,8 @@ spec:
             # The Ingress or Gateway in front of the Service terminates TLS.
             - name: BOURSE_GATEWAY_PLAIN
               value: "true"
+            - name: BOURSE_ROUTING_WEB
+              value: http://bourse-web
             - name: BOURSE_GATEWAY_FOLDER
               value: /data/gateway
             - name: BOURSE_GATEWAY_SECRET_FILE

@@ -1052,6 +1052,149 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Allocation'}
         default: {$ref: '#/components/responses/Refused'}
+  /v1/routing/book:
+    get:
+      operationId: globalBook
+      summary: Get the global book
+      description: >-
+        Roles: trader, operator, auditor. Joins the books of Bourse and of the venues in routing.markets. It can be crossed.
+      x-roles: [trader, operator, auditor]
+      parameters:
+        - $ref: '#/components/parameters/Symbol'
+        - {name: depth, in: query, schema: {type: integer, minimum: 1, maximum: 50, default: 20}, description: Maximum number of levels on each side}
+      responses:
+        '200':
+          description: The levels of all venues
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GlobalBook'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/routing/orders:
+    post:
+      operationId: placeParentOrder
+      summary: Route an order or start an algorithm
+      description: >-
+        Roles: trader. The gateway sends child orders to the cheapest venues. A paper order is simulated and changes no balance.
+      x-roles: [trader]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewParentOrder'}
+      responses:
+        '201':
+          description: The order after its first step. Check its status
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ParentOrder'}
+        '200':
+          description: The same order was sent before
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ParentOrder'}
+        default: {$ref: '#/components/responses/Refused'}
+    get:
+      operationId: parentOrders
+      summary: List parent orders
+      description: >-
+        Roles: trader, auditor.
+      x-roles: [trader, auditor]
+      parameters:
+        - {name: account, in: query, schema: {type: integer, minimum: 1, maximum: 4194303}, description: An account or a firm. Traders can omit it}
+        - {name: status, in: query, schema: {type: string, enum: [open, all], default: all}, description: Orders to list}
+        - {name: after, in: query, schema: {type: integer, format: int64, minimum: 0}, description: Only orders with a higher id}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of entries}
+      responses:
+        '200':
+          description: The orders, oldest first
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ParentOrders'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      operationId: cancelParentOrders
+      summary: Cancel all parent orders of an account or a firm
+      description: >-
+        Roles: trader.
+      x-roles: [trader]
+      parameters:
+        - {name: account, in: query, schema: {type: integer, minimum: 1, maximum: 4194303}, description: An account or a firm. Traders can omit it}
+      responses:
+        '200':
+          description: The number of cancelled orders
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ParentOrdersCancelled'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/routing/orders/{id}:
+    get:
+      operationId: parentOrder
+      summary: Get a parent order
+      description: >-
+        Roles: trader, auditor.
+      x-roles: [trader, auditor]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Id of the order}
+      responses:
+        '200':
+          description: The order
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ParentOrder'}
+        default: {$ref: '#/components/responses/Refused'}
+    put:
+      operationId: changeParentOrder
+      summary: Change, pause or resume a parent order
+      description: >-
+        Roles: trader. An absent field stays unchanged. The open quantity is planned again for the remaining time.
+      x-roles: [trader]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Id of the order}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ParentOrderChange'}
+      responses:
+        '200':
+          description: The order after the change
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ParentOrder'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      operationId: cancelParentOrder
+      summary: Cancel a parent order
+      description: >-
+        Roles: trader. While working is true, the last slice can still be executed. An order that has ended stays as it is.
+      x-roles: [trader]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Id of the order}
+      responses:
+        '200':
+          description: The order
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ParentOrder'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/routing/orders/{id}/decisions:
+    get:
+      operationId: routingDecisions
+      summary: List and verify the routing decisions of an order
+      description: >-
+        Roles: trader, auditor. The gateway checks the seal of each record and calculates its decision again.
+      x-roles: [trader, auditor]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Id of the order}
+        - {name: after, in: query, schema: {type: integer, minimum: 0, maximum: 2147483647}, description: Only decisions with a higher number}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 20}, description: Maximum number of entries}
+      responses:
+        '200':
+          description: The decisions, oldest first
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RoutingDecisions'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/positions:
     get:
       operationId: positions
@@ -3178,7 +3321,7 @@ components:
         stopPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: trade price that activates a stop order'}
         displayQuantity: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: part that the book shows. Default: all'}
         minimumQuantity: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: quantity that must trade at once'}
-        expireTime: {$ref: '#/components/schemas/PositiveWhole', description: 'a time above 0 in microseconds since 1970 UTC, only for gtd'}
+        expireTime: {$ref: '#/components/schemas/PositiveWhole', description: 'a time above 0 in microseconds since 1970 UTC, for gtd or as the deadline for the arrival of an ioc order'}
         funds: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: highest cost of a market buy, or the budget'}
         amount: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: money to buy or sell for, in place of a quantity'}
         stopLimitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: limit of an oco order after its stop price'}
@@ -4604,8 +4747,156 @@ components:
       properties:
         venue: {type: string}
         time: {type: integer, description: 'Time of the last change at the venue, microseconds since 1970 UTC'}
+        latency: {type: integer, description: Smoothed round trip of a ping to the venue in microseconds}
         bids: {type: array, items: {$ref: '#/components/schemas/VenueLevel'}, description: Highest price first}
         asks: {type: array, items: {$ref: '#/components/schemas/VenueLevel'}, description: Lowest price first}
+    GlobalBook:
+      type: object
+      additionalProperties: false
+      required: [symbol, time, bids, asks, venues]
+      properties:
+        symbol: {type: string, description: 'The instrument'}
+        time: {type: integer, description: 'Microseconds since 1970 UTC'}
+        bids: {type: array, items: {$ref: '#/components/schemas/GlobalLevel'}, description: 'Highest price first'}
+        asks: {type: array, items: {$ref: '#/components/schemas/GlobalLevel'}, description: 'Lowest price first'}
+        venues: {type: array, items: {$ref: '#/components/schemas/RoutingVenue'}, description: 'All venues of the instrument'}
+    GlobalLevel:
+      type: object
+      additionalProperties: false
+      required: [price, quantity, venue, age]
+      properties:
+        price: {$ref: '#/components/schemas/Decimal', description: 'Price without fee'}
+        quantity: {$ref: '#/components/schemas/Decimal', description: 'Displayed quantity'}
+        venue: {type: string, description: 'bourse, or the name of another venue'}
+        age: {type: integer, description: 'Age of the book in microseconds'}
+    RoutingVenue:
+      type: object
+      additionalProperties: false
+      required: [venue, access, feeBps]
+      properties:
+        venue: {type: string, description: 'bourse, or the name of another venue'}
+        access: {type: string, enum: [live, paper-only, closed, stale, unavailable], description: 'The last three get no orders'}
+        feeBps: {type: integer, description: 'Taker fee in basis points'}
+        age: {type: integer, description: 'Age of the book in microseconds'}
+        latency: {type: integer, description: 'Measured round trip in microseconds'}
+        levels: {type: array, items: {$ref: '#/components/schemas/VenueLevel'}, description: 'In a decision, the levels that the slice could reach'}
+    NewParentOrder:
+      type: object
+      additionalProperties: false
+      required: [symbol, side, quantity]
+      properties:
+        symbol: {type: string, minLength: 1, maxLength: 16, description: 'Symbol of the instrument'}
+        side: {type: string, enum: [buy, sell], description: 'Side of the order'}
+        algorithm: {type: string, enum: [sweep, twap, vwap, pov, iceberg], description: 'Default: sweep'}
+        paper: {type: boolean, description: 'Whether all executions are simulated. Not for iceberg'}
+        account: {type: integer, minimum: 1, maximum: 4194303, description: 'Default: the own account'}
+        clientOrderId: {$ref: '#/components/schemas/OwnId'}
+        startTime: {$ref: '#/components/schemas/PositiveWhole', description: 'a time within seven days, in microseconds since 1970 UTC'}
+        quantity: {$ref: '#/components/schemas/Positive', description: 'a total quantity above 0'}
+        price: {$ref: '#/components/schemas/Positive', description: 'a limit above 0, without fee'}
+        durationSeconds: {type: integer, minimum: 1, maximum: 86400, description: 'Time from the start to the end. Not for sweep'}
+        intervalSeconds: {type: integer, minimum: 1, maximum: 3600, description: 'Time between two slices, 5 at first. Not for sweep'}
+        participationBps: {type: integer, minimum: 1, maximum: 5000, description: 'For pov, the share of the volume in basis points'}
+        displayQuantity: {$ref: '#/components/schemas/Positive', description: 'a quantity above 0 for each slice of an iceberg'}
+        profile: {type: array, minItems: 1, maxItems: 96, items: {type: integer, minimum: 0, maximum: 1000000000}, description: 'For vwap, weights of equal parts of the duration'}
+    ParentOrderChange:
+      type: object
+      additionalProperties: false
+      properties:
+        quantity: {$ref: '#/components/schemas/Positive', description: 'a total quantity above 0'}
+        price: {$ref: '#/components/schemas/Positive', description: 'a limit above 0, without fee'}
+        durationSeconds: {type: integer, minimum: 1, maximum: 86400, description: 'Time from the start to the end. Not for sweep'}
+        intervalSeconds: {type: integer, minimum: 1, maximum: 3600, description: 'Time between two slices, 5 at first. Not for sweep'}
+        participationBps: {type: integer, minimum: 1, maximum: 5000, description: 'For pov, the share of the volume in basis points'}
+        displayQuantity: {$ref: '#/components/schemas/Positive', description: 'a quantity above 0 for each slice of an iceberg'}
+        paused: {type: boolean, description: 'True pauses the order, and false resumes it'}
+    ParentOrder:
+      type: object
+      additionalProperties: false
+      required: [id, account, user, symbol, side, algorithm, paper, quantity, startTime, endTime, status, working, decisions, filledQuantity, value, fee]
+      properties:
+        id: {type: string, description: 'Id among the parent orders'}
+        clientOrderId: {$ref: '#/components/schemas/OwnId'}
+        account: {type: integer, description: 'Account number'}
+        user: {type: string, description: 'The sender'}
+        symbol: {type: string, description: 'The instrument'}
+        side: {type: string, enum: [buy, sell], description: 'Side of the order'}
+        algorithm: {type: string, enum: [sweep, twap, vwap, pov, iceberg], description: 'The algorithm'}
+        paper: {type: boolean, description: 'Whether all executions are simulated'}
+        quantity: {$ref: '#/components/schemas/Decimal', description: 'Total quantity'}
+        price: {$ref: '#/components/schemas/Decimal', description: 'Limit'}
+        startTime: {type: integer, description: 'Microseconds since 1970 UTC'}
+        endTime: {type: integer, description: 'Microseconds since 1970 UTC'}
+        intervalSeconds: {type: integer, description: 'Time between two slices'}
+        participationBps: {type: integer, description: 'Share of the volume'}
+        displayQuantity: {$ref: '#/components/schemas/Decimal', description: 'Size of a slice'}
+        flatProfile: {type: boolean, description: 'Whether a vwap runs as a twap, because no earlier volume is known'}
+        status: {type: string, enum: [running, paused, filled, cancelled, expired, failed], description: 'The last four are final'}
+        reason: {type: string, description: 'An error code, or no-liquidity'}
+        working: {type: boolean, description: 'Whether a slice can still be executed'}
+        decisions: {type: integer, description: 'Number of routing decisions'}
+        filledQuantity: {$ref: '#/components/schemas/Decimal', description: 'Executed quantity'}
+        value: {$ref: '#/components/schemas/Decimal', description: 'Executed value without fee'}
+        fee: {$ref: '#/components/schemas/Decimal', description: 'Sum of the fees'}
+        averagePrice: {$ref: '#/components/schemas/Decimal', description: 'Rounded to 12 digits'}
+        repeated: {type: boolean, description: 'Whether the order was sent before'}
+    ParentOrders:
+      type: object
+      additionalProperties: false
+      required: [orders]
+      properties:
+        orders: {type: array, items: {$ref: '#/components/schemas/ParentOrder'}, description: 'Oldest first'}
+    ParentOrdersCancelled:
+      type: object
+      additionalProperties: false
+      required: [cancelledOrders]
+      properties:
+        cancelledOrders: {type: integer, description: 'Number of orders'}
+    RoutingDecisions:
+      type: object
+      additionalProperties: false
+      required: [decisions]
+      properties:
+        decisions: {type: array, items: {$ref: '#/components/schemas/RoutingDecision'}, description: 'Oldest first'}
+    RoutingDecision:
+      type: object
+      additionalProperties: false
+      required: [number, time, sequence, rule, mode, side, quantity, lotSize, latencyBps, venues, children, results, verified]
+      properties:
+        number: {type: integer, description: 'From 1, without gaps'}
+        time: {type: integer, description: 'Microseconds since 1970 UTC'}
+        sequence: {type: integer, description: 'The last output of the exchange in the book of Bourse'}
+        rule: {type: integer, description: 'Version of the routing rule'}
+        mode: {type: string, enum: [live, paper, resting], description: 'How the child orders are executed'}
+        side: {type: string, enum: [buy, sell], description: 'Side of the order'}
+        quantity: {$ref: '#/components/schemas/Decimal', description: 'Quantity of the slice'}
+        price: {$ref: '#/components/schemas/Decimal', description: 'Limit'}
+        lotSize: {$ref: '#/components/schemas/Decimal', description: 'Step of quantities'}
+        latencyBps: {type: integer, description: 'Cost of a second of latency'}
+        venues: {type: array, items: {$ref: '#/components/schemas/RoutingVenue'}, description: 'All venues, including unused ones'}
+        children: {type: array, items: {$ref: '#/components/schemas/ChildOrder'}, description: 'Cheapest venue first'}
+        results: {type: array, items: {$ref: '#/components/schemas/ChildResult'}, description: 'In the order of children, empty until known'}
+        verified: {type: boolean, description: 'Whether the seal is valid and the inputs give the same children again'}
+    ChildOrder:
+      type: object
+      additionalProperties: false
+      required: [venue, price, quantity]
+      properties:
+        venue: {type: string, description: 'bourse, or the name of another venue'}
+        price: {$ref: '#/components/schemas/Decimal', description: 'Limit'}
+        quantity: {$ref: '#/components/schemas/Decimal', description: 'Quantity'}
+    ChildResult:
+      type: object
+      additionalProperties: false
+      required: [status, filledQuantity, value, fee]
+      properties:
+        status: {type: string, enum: [working, done, missed, deferred, rejected, unknown], description: 'A missed order did not arrive in time. A deferred one was rejected for a passing reason'}
+        orderId: {type: string, description: 'Id at the venue. Paper orders have none'}
+        reason: {type: string, description: 'Error code of a rejection'}
+        filledQuantity: {$ref: '#/components/schemas/Decimal', description: 'Executed quantity'}
+        value: {$ref: '#/components/schemas/Decimal', description: 'Executed value without fee'}
+        fee: {$ref: '#/components/schemas/Decimal', description: 'Sum of the fees'}
+        averagePrice: {$ref: '#/components/schemas/Decimal', description: 'Rounded to 12 digits'}
     NewChatRoom:
       type: object
       additionalProperties: false

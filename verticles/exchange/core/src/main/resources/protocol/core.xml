@@ -119,7 +119,7 @@
             <validValue name="INVALID_DISPLAY_QUANTITY" description="A displayed quantity must be 1 to the quantity of the order. Only orders that can rest can have one">35</validValue>
             <validValue name="INVALID_MINIMUM_QUANTITY" description="A minimum quantity must be 1 to the quantity of the order. Stop orders, budget orders and market orders for an amount cannot have one">36</validValue>
             <validValue name="INVALID_TIME_IN_FORCE" description="The order type does not allow the time in force">37</validValue>
-            <validValue name="INVALID_EXPIRE_TIME" description="GTD orders need an expiry time after the time of the command. Other orders must not have one">38</validValue>
+            <validValue name="INVALID_EXPIRE_TIME" description="GTD orders need an expiry time after the time of the command. IOC orders without a stop price can have one, and other orders must not">38</validValue>
             <validValue name="INVALID_POST_ONLY" description="Only limit orders that can rest and have no minimum quantity can be post-only">39</validValue>
             <validValue name="INVALID_FUNDS" description="Funds must be 1 or more. FOK_BUDGET needs them, a market buy can have them, and other orders must not have them">40</validValue>
             <validValue name="INVALID_CLIENT_ORDER_ID" description="A client order id is 1 to 36 printable ASCII characters">41</validValue>
@@ -310,7 +310,7 @@
         <field name="stopPrice" id="6" type="OptionalLong" description="Stop price in ticks for STOP and STOP_LIMIT, otherwise no value"/>
         <field name="displayQuantity" id="7" type="OptionalLong" description="Maximum displayed quantity of an iceberg order in lots. No value displays everything"/>
         <field name="minimumQuantity" id="8" type="OptionalLong" description="Quantity in lots that must trade at once, otherwise the order is rejected. No value means no minimum"/>
-        <field name="expireTime" id="9" type="OptionalLong" description="Expiry time in microseconds for GTD, otherwise no value"/>
+        <field name="expireTime" id="9" type="OptionalLong" description="Expiry time in microseconds for GTD. For IOC, an optional time from which the order is rejected"/>
         <field name="funds" id="10" type="OptionalLong" description="Amount in quote units. For FOK_BUDGET, the budget without fee. For a MARKET buy, the maximum cost with fee, or no value for the whole available balance"/>
         <field name="instrumentId" id="11" type="int32" description="The instrument"/>
         <field name="side" id="12" type="Side" description="Buy or sell"/>

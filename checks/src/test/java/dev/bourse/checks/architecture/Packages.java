@@ -96,6 +96,7 @@ final class Packages {
             "gateway.link",
             "gateway.port",
             "gateway.rest",
+            "gateway.routing",
             "gateway.socket");
 
     /** Wiring types in core packages, each with its reason. */

@@ -74,7 +74,7 @@ class NetworkPoliciesTest {
         state grid: analytics classification data history marketdata state web
         web event bus: analytics classification data history marketdata state web
         web grid: analytics classification data history marketdata state web
-        web http: (anywhere) (monitoring)
+        web http: (anywhere) (monitoring) gateway
         web metrics and changes: (monitoring)
         classification event bus: analytics classification data history marketdata state web
         classification grid: analytics classification data history marketdata state web

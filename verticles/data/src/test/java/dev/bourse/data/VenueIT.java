@@ -180,7 +180,7 @@ final class VenueIT {
                 .<JsonArray>request(Stage.venueBook(instrument.id()), 100, new DeliveryOptions().setSendTimeout(2_000))
                 .map(answer -> answer.body())
                 .otherwise(JsonArray.of()));
-        return books.isEmpty()
+        return books.isEmpty() || !books.getJsonObject(0).containsKey("latency")
                 ? List.of()
                 : Stream.of("bids", "asks")
                         .flatMap(side -> books.getJsonObject(0).getJsonArray(side).stream())

@@ -11,6 +11,7 @@ import dev.bourse.gateway.inprocess.InProcessExchange;
 import dev.bourse.gateway.link.CommandLatency;
 import dev.bourse.gateway.link.SequencerLink;
 import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.gateway.routing.RoutingOptions;
 import dev.bourse.gateway.service.InternalUsers;
 import dev.bourse.shared.access.Role;
 import dev.bourse.shared.cluster.Node;
@@ -23,7 +24,6 @@ import dev.bourse.shared.telemetry.Telemetry;
 import dev.bourse.shared.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.eventbus.EventBus;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -75,16 +75,12 @@ public final class GatewayGroup implements Group {
         GatewayOptions options = GatewayOptions.from(settings, ownNode.isPresent());
         FirstPassword.from(settings, options.identity().passwords().cost());
         ExchangeAddress.from(settings);
+        RoutingOptions.from(settings);
     }
 
     @Override
     public Future<?> deploy(Node node, Settings settings) {
-        return deploy(
-                node.clock(),
-                node.telemetry(),
-                settings,
-                Optional.of(node.vertx().eventBus()),
-                Optional.empty());
+        return deploy(node.clock(), node.telemetry(), settings, Optional.of(node), Optional.empty());
     }
 
     /** Starts without a cluster. */
@@ -103,13 +99,14 @@ public final class GatewayGroup implements Group {
     }
 
     private Future<?> deploy(
-            Clock clock, Telemetry telemetry, Settings settings, Optional<EventBus> bus, Optional<Path> partsFolder) {
+            Clock clock, Telemetry telemetry, Settings settings, Optional<Node> node, Optional<Path> partsFolder) {
         GatewayOptions configured = GatewayOptions.from(settings, ownNode.isPresent());
         GatewayOptions options = partsFolder.map(configured::inFolder).orElse(configured);
         FirstPassword first =
                 FirstPassword.from(settings, options.identity().passwords().cost());
         ExchangeAddress address = ExchangeAddress.from(settings);
         Optional<RedisAddress> redis = RedisAddress.from(settings);
+        RoutingOptions routing = RoutingOptions.from(settings);
         Vertx vertx = DedicatedVertx.start(WORKERS);
         ownVertx = vertx;
         SecureRandom random = new SecureRandom();
@@ -123,7 +120,7 @@ public final class GatewayGroup implements Group {
                         clock,
                         telemetry,
                         random,
-                        new GatewayServer.Processes(redis, bus, partsFolder.isEmpty())))
+                        new GatewayServer.Processes(redis, node, routing, partsFolder.isEmpty())))
                 .compose(created -> vertx.deployVerticle(created).onSuccess(deployed -> {
                     port = created.port();
                     demo = options.identity().registration().demo();

@@ -12,6 +12,7 @@ import dev.bourse.gateway.rest.Authentication;
 import dev.bourse.gateway.rest.ConnectionGuard;
 import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.gateway.rest.RateLimiter;
+import dev.bourse.gateway.routing.RoutingOptions;
 import dev.bourse.gateway.service.AccountAccess;
 import dev.bourse.gateway.service.CalendarCalls;
 import dev.bourse.gateway.service.Calls;
@@ -29,6 +30,7 @@ import dev.bourse.gateway.service.TransferCalls;
 import dev.bourse.gateway.socket.Client;
 import dev.bourse.gateway.socket.Sockets;
 import dev.bourse.shared.access.Role;
+import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.config.store.ConfigurationService;
 import dev.bourse.shared.http.AllowedOrigins;
 import dev.bourse.shared.http.Contract;
@@ -88,8 +90,8 @@ public final class GatewayServer extends VerticleBase {
     record ExchangeAccess(
             Exchange commands, Outputs outputs, ModelSnapshots snapshots, FollowedOutputs.Source readers) {}
 
-    /** The ways to all processes, and to the one of this gateway, and whether that one serves the API. */
-    record Processes(Optional<RedisAddress> redis, Optional<EventBus> own, boolean servesApi) {}
+    /** The ways to all processes, to this one and to other venues, and whether this one serves the API. */
+    record Processes(Optional<RedisAddress> redis, Optional<Node> own, RoutingOptions routing, boolean servesApi) {}
 
     GatewayServer(
             GatewayOptions options,
@@ -181,6 +183,7 @@ public final class GatewayServer extends VerticleBase {
         new CalendarCalls(service, clock).addTo(calls);
         new RiskCalls(service, accounts).addTo(calls);
         new TransferCalls(service, accounts).addTo(calls);
+        management.routing(service, accounts, processes, telemetry).addTo(calls);
         share(calls, service);
         Duration loginTimeout = options.identity().loginTimeout();
         Sockets sockets = new Sockets(calls, service, events, authentication, rateLimiter, clock, loginTimeout);
@@ -222,7 +225,8 @@ public final class GatewayServer extends VerticleBase {
                 .map(address -> RedisLink.open(vertx, address, REDIS_TIMEOUT, connection -> Future.succeededFuture()));
         new ConfigurationCalls(link.map(opened -> new ConfigurationService(vertx, opened, clock, Optional.empty())))
                 .addTo(calls);
-        new SystemCalls(vertx, new ProcessSurvey(vertx, processes.redis(), processes.own()), link, clock).addTo(calls);
+        Optional<EventBus> bus = processes.own().map(node -> node.vertx().eventBus());
+        new SystemCalls(vertx, new ProcessSurvey(vertx, processes.redis(), bus), link, clock).addTo(calls);
         link.map(opened -> new MarketCopy(service, opened))
                 .ifPresent(copy -> vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> copy.update()));
     }

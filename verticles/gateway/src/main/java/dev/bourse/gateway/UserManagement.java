@@ -7,6 +7,7 @@ import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.port.SessionStore;
+import dev.bourse.gateway.routing.RoutingCalls;
 import dev.bourse.gateway.service.AccountAccess;
 import dev.bourse.gateway.service.AccountCalls;
 import dev.bourse.gateway.service.AllocationCalls;
@@ -34,6 +35,7 @@ import dev.bourse.shared.http.SessionSource;
 import dev.bourse.shared.telemetry.Telemetry;
 import dev.bourse.shared.time.Clock;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -52,6 +54,7 @@ final class UserManagement {
     private final Clock clock;
     private final SecureRandom random;
     private final Users users = new Users();
+    private final Promise<Void> usersLoaded = Promise.promise();
     private final GatewayDatabase database;
     private final SessionStore sessionStore;
     private final UserChanges changes;
@@ -105,6 +108,17 @@ final class UserManagement {
         return users;
     }
 
+    /** Parent orders act for their users, so they begin to run when the users are loaded. */
+    RoutingCalls routing(
+            ExchangeService exchange, AccountAccess accounts, GatewayServer.Processes processes, Telemetry telemetry) {
+        RoutingCalls.Gateway parts = new RoutingCalls.Gateway(
+                exchange, users, accounts, database.parents(), storage.secret(), processes.own());
+        RoutingCalls routing =
+                new RoutingCalls(vertx.getOrCreateContext(), processes.routing(), parts, clock, telemetry);
+        usersLoaded.future().onSuccess(loaded -> routing.start());
+        return routing;
+    }
+
     Sessions sessions() {
         return sessions;
     }
@@ -154,6 +168,7 @@ final class UserManagement {
     Future<Void> start(ExchangeService exchange, FirstPassword firstPassword, Runnable closeUnauthenticated) {
         vertx.setPeriodic(CLEANUP_INTERVAL_MILLIS, timer -> deleteUnverified(exchange));
         return follow(closeUnauthenticated)
+                .onSuccess(loaded -> usersLoaded.complete())
                 .compose(loaded -> FirstOperator.create(
                         vertx, storage.folder(), users, changes, random, firstPassword, clock.millis()));
     }

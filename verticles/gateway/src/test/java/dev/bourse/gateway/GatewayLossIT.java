@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,7 +38,7 @@ class GatewayLossIT {
             atFirst.openMarket(operator);
             String ann = atFirst.user(operator, "ann", "trader");
             atFirst.openAccount(operator, ann);
-
+            String bob = seller(atFirst, operator);
             List<String> placed = new ArrayList<>();
             for (int id = 1; id <= ORDERS; id++) {
                 if (id == ORDERS / 2) {
@@ -45,6 +46,7 @@ class GatewayLossIT {
                             .logIn(ann)
                             .placeUntilDisconnect(
                                     5, order("buy", "1.00", "1").put("clientOrderId", "until-disconnect"));
+                    startAlgorithm(atFirst, ann);
                     killed.kill();
                 }
                 JsonObject order = order("buy", "1.00", "1").put("clientOrderId", "order-" + id);
@@ -65,7 +67,40 @@ class GatewayLossIT {
 
             // The exchange itself cancels the order of the connection that died with its gateway.
             Eventually.equal(placed, () -> open(atSecond, ann));
+            assertAlgorithmContinuesExactly(atSecond, ann, bob);
         }
+    }
+
+    private static String seller(TestGateway gateway, String operator) {
+        String bob = gateway.user(operator, "bob", "trader");
+        gateway.openAccount(operator, bob);
+        Eventually.equal(
+                true, () -> isPlaced(gateway, bob, order("sell", "1.05", "100").put("clientOrderId", "offer")));
+
+        return bob;
+    }
+
+    private static void startAlgorithm(TestGateway gateway, String ann) {
+        JsonObject twap = JsonObject.of("symbol", "ACMEUSD", "side", "buy", "quantity", "60", "algorithm", "twap")
+                .put("durationSeconds", 600)
+                .put("intervalSeconds", 1);
+        expect(201, gateway.call("POST", "/v1/routing/orders", ann, twap));
+    }
+
+    private static void assertAlgorithmContinuesExactly(TestGateway gateway, String ann, String bob) {
+        Supplier<JsonObject> parent =
+                () -> gateway.call("GET", "/v1/routing/orders/1", ann, null).json();
+        Eventually.equal(true, () -> parent.get().getInteger("decisions", 0) > 2);
+        Eventually.equal(
+                false,
+                () -> gateway.call("DELETE", "/v1/routing/orders/1", ann, null)
+                        .json()
+                        .getBoolean("working", true));
+        Eventually.equal(
+                parent.get().getString("filledQuantity"),
+                () -> gateway.call("GET", "/v1/order/client:offer", bob, null)
+                        .json()
+                        .getString("filledQuantity", ""));
     }
 
     private String[] settings(int exchangePort) {

@@ -128,6 +128,8 @@ public enum ErrorCode {
 
     // Orders.
     UNKNOWN_ORDER(404, "The account has no such order"),
+    ORDER_ENDED(409, "The parent order has ended and cannot be changed"),
+    TOO_MANY_PARENT_ORDERS(409, "The account has the maximum number of open parent orders"),
     INVALID_PRICE(400, "A limit price must be above 0. Orders without a limit have no price"),
     INVALID_QUANTITY(400, "A quantity is above 0 and at most 2^40 lots"),
     INVALID_STOP_PRICE(400, "A stop price is above 0 for stop orders, and absent for others"),
@@ -137,7 +139,7 @@ public enum ErrorCode {
             "A minimum quantity is at most the quantity,"
                     + " and not for stop orders, budget orders or market orders with amount"),
     INVALID_TIME_IN_FORCE(400, "The order type does not allow the time in force"),
-    INVALID_EXPIRE_TIME(400, "Good-till-date orders need an expire time in the future. Other orders have none"),
+    INVALID_EXPIRE_TIME(400, "An expire time is in the future. A gtd order needs one, and an ioc order can have one"),
     INVALID_POST_ONLY(400, "Only limit orders that can rest can be post-only"),
     INVALID_FUNDS(400, "Only budget orders and market buys have funds"),
     INVALID_ORDER_AMOUNT(

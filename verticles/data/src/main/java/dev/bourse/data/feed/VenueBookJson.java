@@ -7,6 +7,7 @@ import dev.bourse.data.venue.VenueMarket;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 final class VenueBookJson {
     private VenueBookJson() {}
 
-    static JsonArray of(Venue venue, VenueMarket market, int depth) {
+    static JsonArray of(Venue venue, VenueMarket market, OptionalLong latency, int depth) {
         VenueBook book = market.book();
         if (!book.isValid()) {
             return JsonArray.of();
@@ -23,6 +24,7 @@ final class VenueBookJson {
         if (book.time() > 0) {
             document.put("time", book.time() * 1_000);
         }
+        latency.ifPresent(micros -> document.put("latency", micros));
         List<VenueEvent.Level> bids = book.bids(depth);
         List<VenueEvent.Level> asks = book.asks(depth);
         UnaryOperator<VenueEvent.Level> aligned =

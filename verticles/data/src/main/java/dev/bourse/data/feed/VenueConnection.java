@@ -2,9 +2,11 @@ package dev.bourse.data.feed;
 
 import dev.bourse.data.venue.Venue;
 import dev.bourse.shared.flow.Backoff;
+import dev.bourse.shared.latency.SmoothedLatency;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.WebSocket;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,7 @@ final class VenueConnection {
     private final Venue.Subscription subscription;
     private final Listener listener;
     private final Backoff pauses;
+    private final SmoothedLatency roundTrip = new SmoothedLatency();
     private @Nullable WebSocket socket;
 
     /** Number of the current attempt. Events of earlier ones are ignored. */
@@ -89,7 +92,7 @@ final class VenueConnection {
             silentChecks = 0;
             listener.message(text);
         }));
-        fresh.pongHandler(pong -> during(number, () -> silentChecks = 0));
+        fresh.pongHandler(pong -> during(number, () -> answered(pong)));
         fresh.exceptionHandler(failure -> during(number, () -> reconnect(VenueClient.reason(failure))));
         fresh.closeHandler(closed -> during(number, () -> reconnect("the venue closed the connection")));
     }
@@ -105,6 +108,7 @@ final class VenueConnection {
         checks = 0;
         silentChecks = 0;
         timer = vertx.setPeriodic(client.timeoutMillis() / CHECKS, due -> check(open));
+        ping(open);
         subscription.messages().forEach(open::writeTextMessage);
         listener.connected();
     }
@@ -116,8 +120,25 @@ final class VenueConnection {
         }
         if (++silentChecks > CHECKS) {
             reconnect("no message for " + client.timeoutMillis() + " ms");
-        } else if (silentChecks > 1) {
-            open.writePing(Buffer.buffer());
+        } else {
+            ping(open);
         }
+    }
+
+    private static void ping(WebSocket open) {
+        open.writePing(Buffer.buffer().appendLong(System.nanoTime()));
+    }
+
+    private void answered(Buffer pong) {
+        silentChecks = 0;
+        if (pong.length() == Long.BYTES) {
+            roundTrip.record(
+                    Math.clamp((System.nanoTime() - pong.getLong(0)) / 1_000, 0, client.timeoutMillis() * 1_000L));
+        }
+    }
+
+    /** The round trip to the venue in microseconds, empty until it has answered a ping. */
+    OptionalLong latency() {
+        return roundTrip.micros();
     }
 }

@@ -112,7 +112,8 @@ final class VenueSession implements VenueConnection.Listener {
         queries = vertx.eventBus()
                 .consumer(
                         Stage.venueBook(instrument.id()),
-                        query -> query.reply(VenueBookJson.of(feed.venue(), market, query.body())));
+                        query -> query.reply(
+                                VenueBookJson.of(feed.venue(), market, connection.latency(), query.body())));
         vertx.runOnContext(acquired -> proceed());
     }
 

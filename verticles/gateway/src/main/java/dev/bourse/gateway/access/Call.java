@@ -74,6 +74,15 @@ public enum Call {
     EXECUTIONS("executions", READ, TRADER, AUDITOR),
     EVENTS("events", READ, TRADER),
 
+    GLOBAL_BOOK("globalBook", READ, TRADER, OPERATOR, AUDITOR),
+    PLACE_PARENT("placeParentOrder", TRADE, TRADER),
+    CHANGE_PARENT("changeParentOrder", TRADE, TRADER),
+    CANCEL_PARENT("cancelParentOrder", TRADE, TRADER),
+    CANCEL_PARENTS("cancelParentOrders", TRADE, TRADER),
+    PARENT("parentOrder", READ, TRADER, AUDITOR),
+    PARENTS("parentOrders", READ, TRADER, AUDITOR),
+    DECISIONS("routingDecisions", READ, TRADER, AUDITOR),
+
     OPEN_ACCOUNT("openAccount", TRADE, TRADER),
     SEND_DOCUMENT("sendDocument", CREDENTIALS, TRADER),
     ACCOUNT("account", READ, TRADER, OPERATOR, AUDITOR),

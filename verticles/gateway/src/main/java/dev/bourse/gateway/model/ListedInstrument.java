@@ -1,5 +1,6 @@
 package dev.bourse.gateway.model;
 
+import dev.bourse.exchange.book.MarketBook;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
 import java.math.BigDecimal;
@@ -21,6 +22,8 @@ public final class ListedInstrument {
     private final Step lot;
     private final @Nullable Step tick;
     final MarkPrices prices = new MarkPrices();
+    private final MarketBook book = new MarketBook();
+    private final TradedVolume volume = new TradedVolume();
     int makerFeeBps;
     int takerFeeBps;
     MatchingPolicy matchingPolicy = MatchingPolicy.PRICE_TIME;
@@ -69,6 +72,15 @@ public final class ListedInstrument {
 
     public Phase phase() {
         return phase;
+    }
+
+    /** The resting orders. Only the model changes them. */
+    public MarketBook book() {
+        return book;
+    }
+
+    public TradedVolume volume() {
+        return volume;
     }
 
     /** The limits and price bands for orders. */

@@ -86,6 +86,8 @@ final class ModelReader {
                 in.getLong(),
                 in.getLong());
         instrument.prices.load(in);
+        instrument.book().load(in);
+        instrument.volume().load(in);
         model.add(instrument);
     }
 

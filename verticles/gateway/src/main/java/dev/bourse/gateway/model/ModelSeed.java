@@ -166,6 +166,9 @@ final class ModelSeed implements ExchangeStateVisitor {
         order.held = state.held();
         order.tradedBefore = state.filled() != 0;
         model.add(order);
+        if (!state.waits()) {
+            instrument.book().add(state.id(), order.isBuy(), state.price(), state.displayed(), state.hidden());
+        }
         model.accountOf(state.account()).positionOf(instrument).open(order.isBuy(), state.remaining());
     }
 

@@ -87,6 +87,8 @@ final class ModelWriter {
         out.putLong(rules.maxPosition());
         out.putLong(rules.maxDayVolume());
         instrument.prices.save(out);
+        instrument.book().save(out);
+        instrument.volume().save(out);
     }
 
     private void account(Account account) {

@@ -4,10 +4,12 @@ import dev.bourse.exchange.account.BlockTrades;
 import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
 import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
+import dev.bourse.exchange.protocol.OrderRestedDecoder;
 import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
 import dev.bourse.gateway.model.Order.Status;
 import java.util.Objects;
@@ -61,6 +63,12 @@ final class OrderApplier {
         model.publish(new AccountEvent.Accepted(sequence, order.createdMicros(), order, order.price, order.quantity));
     }
 
+    void rested(OrderRestedDecoder event) {
+        Order order = model.orderOf(event.orderId());
+        long hidden = event.remaining() - event.displayed();
+        order.instrument.book().add(order.id(), order.isBuy(), event.price(), event.displayed(), hidden);
+    }
+
     void executed(ExecutedDecoder event) {
         Order order = model.orderOf(event.orderId());
         boolean ends = event.remaining() == 0;
@@ -72,6 +80,12 @@ final class OrderApplier {
         settle(order, event);
         position(order).open(order.isBuy(), -event.quantity());
         order.instrument.traded(event.price());
+        if (event.liquidity() != Liquidity.TAKER) {
+            order.instrument.book().execute(order.id(), event.quantity());
+        }
+        if (order.isBuy()) {
+            order.instrument.volume().add(event.timestamp(), event.quantity());
+        }
         position(order).trade(order.isBuy(), event.quantity(), event.value(), event.fee(), order.instrument.prices);
         if (ends) {
             order.status = Status.FILLED;
@@ -91,6 +105,7 @@ final class OrderApplier {
         Order order = model.orderOf(event.orderId());
         position(order).open(order.isBuy(), -event.quantity());
         hold(order, 0);
+        order.instrument.book().remove(order.id());
         order.remaining = 0;
         order.status = Status.CANCELLED;
         order.cancelReason = event.reason();
@@ -103,6 +118,11 @@ final class OrderApplier {
     void replaced(OrderReplacedDecoder event) {
         Order order = model.orderOf(event.orderId());
         position(order).open(order.isBuy(), event.remaining() - order.remaining);
+        if (event.keptPriority() == Flag.YES) {
+            order.instrument.book().reduce(order.id(), event.remaining());
+        } else {
+            order.instrument.book().remove(order.id());
+        }
         order.price = event.price();
         order.stopPrice = event.stopPrice() == 0 ? order.stopPrice : event.stopPrice();
         order.quantity = event.quantity();

@@ -27,6 +27,7 @@ import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
 import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
+import dev.bourse.exchange.protocol.OrderRestedDecoder;
 import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
 import dev.bourse.exchange.protocol.PhaseChangedDecoder;
 import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
@@ -68,6 +69,11 @@ final class OutputApplier implements OutputListener {
     @Override
     public void onOrderOptionsSet(OrderOptionsSetDecoder event) {
         orders.optionsSet(event);
+    }
+
+    @Override
+    public void onOrderRested(OrderRestedDecoder event) {
+        orders.rested(event);
     }
 
     @Override

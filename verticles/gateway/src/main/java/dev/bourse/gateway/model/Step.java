@@ -35,9 +35,14 @@ public record Step(BigDecimal size) {
 
     /** Converts steps to a decimal number, with the decimal places of the step. */
     public String text(long count) {
-        return size.multiply(BigDecimal.valueOf(count))
+        return times(count)
                 .setScale(Math.max(0, size.scale()), RoundingMode.UNNECESSARY)
                 .toPlainString();
+    }
+
+    /** Converts steps to a number. */
+    public BigDecimal times(long count) {
+        return size.multiply(BigDecimal.valueOf(count));
     }
 
     @Override

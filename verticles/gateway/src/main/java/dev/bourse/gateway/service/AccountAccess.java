@@ -73,7 +73,7 @@ public final class AccountAccess {
     }
 
     /** The account to read. Without the parameter {@code account}, this is a trader's whole firm or only account. */
-    Account read(Principal principal, Fields parameters) {
+    public Account read(Principal principal, Fields parameters) {
         if (parameters.has("account") || principal.role() != Role.TRADER) {
             return account(require(principal, FirmRight.READ, number(parameters, "account")));
         }
@@ -102,7 +102,7 @@ public final class AccountAccess {
     }
 
     /** Returns the number of an account, or fails if the caller lacks a right to it. */
-    int require(Principal principal, FirmRight right, int account) {
+    public int require(Principal principal, FirmRight right, int account) {
         if (may(principal, right, account)) {
             return account;
         }

@@ -6,6 +6,7 @@ import dev.bourse.gateway.identity.SeenSignatures;
 import dev.bourse.gateway.identity.SessionState;
 import dev.bourse.gateway.port.AuditLog;
 import dev.bourse.gateway.port.DocumentStore;
+import dev.bourse.gateway.port.ParentStore;
 import dev.bourse.gateway.port.PreferenceStore;
 import dev.bourse.gateway.port.SessionStore;
 import dev.bourse.gateway.port.UserStore;
@@ -133,6 +134,10 @@ public final class GatewayDatabase {
         return new DatabasePreferenceStore(tables);
     }
 
+    public ParentStore parents() {
+        return new DatabaseParentStore(tables);
+    }
+
     /** Begins to follow the other gateways, and to store what waits. */
     public void start(Vertx vertx) {
         PgSubscriber notified = PgSubscriber.subscriber(vertx, PgConnectOptions.fromUri(url))
@@ -195,6 +200,8 @@ public final class GatewayDatabase {
             return;
         }
         EXPIRED.forEach(sql -> tables.execute(sql, Tuple.of(clock.millis())).onFailure(GatewayDatabase::report));
+        tables.execute(DatabaseParentStore.DELETE_OLD, Tuple.of((clock.millis() - auditRetention.toMillis()) * 1_000))
+                .onFailure(GatewayDatabase::report);
         deleteOldEntries().onFailure(GatewayDatabase::report);
     }
 

@@ -33,6 +33,9 @@ final class ModelText {
                             + order.value() + " " + order.fee()));
         }
         lines.addAll(eventsAfter(model, 0));
+        model.instruments()
+                .forEach(each ->
+                        lines.add(each.volume().total() + " " + each.volume().usual(Long.MAX_VALUE)));
         lines.addAll(present(model));
         return lines;
     }
@@ -45,6 +48,14 @@ final class ModelText {
                 .forEach(each -> lines.add(each.id() + " " + each.symbol() + " " + each.base() + "/" + each.quote()
                         + " " + each.lot() + " " + each.tick() + " " + each.phase() + " " + each.makerFeeBps() + " "
                         + each.takerFeeBps() + " " + each.matchingPolicy()));
+        for (ListedInstrument each : model.instruments()) {
+            for (boolean side : List.of(true, false)) {
+                for (int at = 0; at < each.book().levelCount(side); at++) {
+                    lines.add("level " + each.book().price(side, at) + " "
+                            + each.book().displayed(side, at));
+                }
+            }
+        }
         model.assets().forEach(asset -> lines.add("limit " + model.transfers().approvalLimit(asset)));
         model.transfers()
                 .before(Long.MAX_VALUE)

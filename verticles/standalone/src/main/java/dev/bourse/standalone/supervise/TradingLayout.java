@@ -26,6 +26,7 @@ final class TradingLayout {
             "analytics",
             "reporting",
             "fix",
+            "routing",
             "history",
             "participants",
             "services",

@@ -87,7 +87,9 @@ public final class FieldChecks {
                 || (order.minimumQuantity != 0 && (order.isStop() || order.isBudget()))) {
             return RejectReason.INVALID_MINIMUM_QUANTITY;
         }
-        if (timeInForce == TimeInForce.GTD ? order.expireTime <= timestampMicros : order.expireTime != 0) {
+        boolean hasDeadline = timeInForce == TimeInForce.IOC && !order.isStop() && order.expireTime != 0;
+        boolean expires = timeInForce == TimeInForce.GTD || hasDeadline;
+        if (expires ? order.expireTime <= timestampMicros : order.expireTime != 0) {
             return RejectReason.INVALID_EXPIRE_TIME;
         }
         if (order.postOnly && (order.type != OrderType.LIMIT || !rests || order.minimumQuantity != 0)) {

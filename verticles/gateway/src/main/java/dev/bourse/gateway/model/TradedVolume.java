@@ -1,0 +1,64 @@
+package dev.bourse.gateway.model;
+
+import dev.bourse.exchange.snapshot.StateReader;
+import dev.bourse.exchange.snapshot.StateWriter;
+import java.util.Arrays;
+import java.util.List;
+
+/** The traded lots of an instrument: their total, and what is usual in each quarter of an hour. Not thread-safe. */
+public final class TradedVolume {
+    /** The length of a part of the day. The first one starts at midnight UTC. */
+    public static final long PART_MICROS = 15 * 60 * 1_000_000L;
+
+    private static final int PARTS = 96;
+
+    private final long[] usual = new long[PARTS];
+    private long total;
+    /** The part of the newest trade, counted since 1970. */
+    private long part;
+
+    private long lotsOfPart;
+
+    /** The lots since {@link ReadModel#since}. */
+    public long total() {
+        return total;
+    }
+
+    /** For each part of the day, a moving average over the days on which it had trades. */
+    public List<Long> usual(long nowMicros) {
+        long[] known = usual.clone();
+        if (nowMicros / PART_MICROS > part) {
+            endPart(known);
+        }
+        return Arrays.stream(known).boxed().toList();
+    }
+
+    void add(long timeMicros, long lots) {
+        if (timeMicros / PART_MICROS != part) {
+            endPart(usual);
+            part = timeMicros / PART_MICROS;
+            lotsOfPart = 0;
+        }
+        lotsOfPart += lots;
+        total += lots;
+    }
+
+    private void endPart(long[] averages) {
+        int at = (int) (part % PARTS);
+        averages[at] = averages[at] == 0 ? lotsOfPart : (3 * averages[at] + lotsOfPart) / 4;
+    }
+
+    void save(StateWriter out) {
+        out.putLong(total);
+        out.putLong(part);
+        out.putLong(lotsOfPart);
+        Arrays.stream(usual).forEach(out::putLong);
+    }
+
+    void load(StateReader in) {
+        total = in.getLong();
+        part = in.getLong();
+        lotsOfPart = in.getLong();
+        Arrays.setAll(usual, at -> in.getLong());
+    }
+}

@@ -1,0 +1,236 @@
+package dev.bourse.gateway.routing;
+
+import static dev.bourse.gateway.routing.VenueJson.array;
+
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.FirmRight;
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.algorithm.ParentInstruction;
+import dev.bourse.gateway.algorithm.ParentOrder;
+import dev.bourse.gateway.algorithm.ParentRequests;
+import dev.bourse.gateway.identity.Users;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.order.CommittedAnswer;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.NewOrder;
+import dev.bourse.gateway.port.ParentStore;
+import dev.bourse.gateway.service.AccountAccess;
+import dev.bourse.gateway.service.Calls;
+import dev.bourse.gateway.service.ExchangeService;
+import dev.bourse.gateway.service.Request;
+import dev.bourse.gateway.venue.VenueQuotes;
+import dev.bourse.shared.access.Secret;
+import dev.bourse.shared.cluster.Node;
+import dev.bourse.shared.http.Reply;
+import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.shared.time.Clock;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+
+/** The calls below {@code /v1/routing}: the global book, parent orders and their decisions. */
+public final class RoutingCalls {
+    private static final int MAX_PAGE = 1_000;
+    private static final int MAX_DECISIONS = 100;
+    private static final int CANCEL_PAGE = 32;
+
+    private final ExchangeService exchange;
+    private final AccountAccess accounts;
+    private final ParentStore store;
+    private final Clock clock;
+    private final int maxOpen;
+    private final Venues venues;
+    private final DecisionRecords records;
+    private final ParentRights rights;
+    private final ParentRunner runner;
+    private final ParentScheduler scheduler;
+
+    /** The parts of the gateway that routing uses. */
+    public record Gateway(
+            ExchangeService exchange,
+            Users users,
+            AccountAccess accounts,
+            ParentStore store,
+            Secret secret,
+            Optional<Node> node) {}
+
+    public RoutingCalls(Context context, RoutingOptions options, Gateway gateway, Clock clock, Telemetry telemetry) {
+        this.clock = clock;
+        exchange = gateway.exchange();
+        accounts = gateway.accounts();
+        store = gateway.store();
+        maxOpen = options.maxOpen();
+        AnalysisBooks books = options.web()
+                .map(web -> AnalysisBooks.ofWeb(context.owner(), web, options.timeout()))
+                .or(() -> gateway.node().map(node -> AnalysisBooks.ofCluster(node, context, options.timeout())))
+                .orElse(symbol -> Future.failedFuture("the setting routing.web is missing"));
+        OwnVenue own = new OwnVenue(exchange::model, this::execute, clock);
+        venues = new Venues(own, Map.of(VenueQuotes.BOURSE, own), books, options, clock);
+        records = new DecisionRecords(gateway.secret());
+        rights = new ParentRights(gateway.users(), accounts, exchange::model, clock);
+        runner = new ParentRunner(store, venues, records, rights::objection, clock, telemetry);
+        scheduler = new ParentScheduler(context.owner(), store, runner, exchange::isCurrent, clock, telemetry);
+        telemetry.gauge(
+                "routing.books.unavailable",
+                "markets of other venues whose last book could not be fetched",
+                venues::failing);
+    }
+
+    /** Registers the handlers of these calls. */
+    public void addTo(Calls calls) {
+        calls.put(Call.GLOBAL_BOOK, this::book)
+                .put(Call.PLACE_PARENT, this::place)
+                .put(Call.PARENTS, this::list)
+                .put(
+                        Call.PARENT,
+                        request -> find(request, FirmRight.READ)
+                                .map(ParentJson::document)
+                                .map(Reply::ok))
+                .put(Call.CHANGE_PARENT, this::change)
+                .put(Call.CANCEL_PARENT, this::cancel)
+                .put(Call.CANCEL_PARENTS, this::cancelAll)
+                .put(Call.DECISIONS, this::decisions);
+    }
+
+    /**
+     * Begins to run the stored orders. Call it once the users are loaded, since an order without a user is cancelled.
+     */
+    public void start() {
+        scheduler.start();
+    }
+
+    private Future<CommittedAnswer> execute(byte[] command) {
+        return exchange.submit(command)
+                .compose(answer -> exchange.reached(answer.lastOutput()).map(answer));
+    }
+
+    private Future<Reply> book(Request request) {
+        String symbol = instrument(request.parameters()).symbol();
+        int depth = (int) request.parameters().whole("depth", 1, VenueQuotes.DEPTH, 20);
+        return exchange.caughtUp()
+                .compose(current -> venues.book(symbol))
+                .map(book -> Reply.ok(VenueJson.book(symbol, book, depth)));
+    }
+
+    private Future<Reply> place(Request request) {
+        Fields body = request.body();
+        Principal caller = request.principal();
+        String clientOrderId = body.has("clientOrderId") ? body.clientId("clientOrderId") : "";
+        ParentInstruction.Owner owner = new ParentInstruction.Owner(
+                accounts.trading(request), caller.user(), caller.credential(), clientOrderId);
+        ParentOrder order = ParentRequests.create(body, owner, instrument(body), now());
+        ParentStore.Draft draft = new ParentStore.Draft(
+                owner.account(),
+                exchange.model().firms().firmOf(owner.account()),
+                clientOrderId,
+                new TreeMap<>(body.all()).toString(),
+                ParentJson.write(order),
+                now());
+        return exchange.caughtUp()
+                .compose(current -> {
+                    rights.objection(order.instruction()).ifPresent(code -> {
+                        throw Problem.of(code);
+                    });
+                    return store.add(draft, maxOpen);
+                })
+                .compose(added -> added.repeated()
+                        ? document(added.id()).map(json -> Reply.ok(json.put("repeated", true)))
+                        : runner.hurry(added.id())
+                                .compose(stepped -> document(added.id()))
+                                .map(Reply::created)
+                                // The order exists, so the client must not get an error that says that nothing was
+                                // done.
+                                .otherwise(failure -> Reply.created(
+                                        ParentJson.document(new ParentStore.Stored(added.id(), 0, draft.content())))));
+    }
+
+    private Future<Reply> change(Request request) {
+        Consumer<ParentOrder> change = order -> ParentRequests.change(
+                order,
+                request.body(),
+                exchange.model().listed(order.instruction().symbol()),
+                now());
+        return modify(request, FirmRight.TRADE, id -> runner.change(id, change));
+    }
+
+    private Future<Reply> cancel(Request request) {
+        return modify(request, FirmRight.CANCEL, id -> runner.cancel(id, ""));
+    }
+
+    private Future<Reply> modify(Request request, FirmRight right, LongFunction<Future<?>> action) {
+        return find(request, right)
+                .compose(order -> action.apply(order.id()).compose(done -> document(order.id())))
+                .map(Reply::ok);
+    }
+
+    private Future<Reply> cancelAll(Request request) {
+        Principal caller = request.principal();
+        int account = accounts.require(
+                caller,
+                FirmRight.CANCEL,
+                accounts.read(caller, request.parameters()).id());
+        return cancelAfter(account, 0).map(count -> Reply.ok(JsonObject.of("cancelledOrders", count)));
+    }
+
+    /** Cancels page by page, because a firm can have very many orders. */
+    private Future<Integer> cancelAfter(int account, long id) {
+        return store.list(account, true, id, CANCEL_PAGE).compose(open -> {
+            Future<?> page = Future.join(
+                    open.stream().map(order -> runner.cancel(order.id(), "")).toList());
+            return open.size() < CANCEL_PAGE
+                    ? page.map(open.size())
+                    : page.compose(done -> cancelAfter(account, open.getLast().id()))
+                            .map(more -> more + CANCEL_PAGE);
+        });
+    }
+
+    private Future<Reply> list(Request request) {
+        Fields parameters = request.parameters();
+        return store.list(
+                        accounts.read(request.principal(), parameters).id(),
+                        parameters.text("status", 4, "all").equals("open"),
+                        parameters.whole("after", 0, Long.MAX_VALUE, 0),
+                        (int) parameters.whole("limit", 1, MAX_PAGE, 100))
+                .map(orders -> Reply.ok(JsonObject.of("orders", array(orders, ParentJson::document))));
+    }
+
+    private Future<Reply> decisions(Request request) {
+        int after = (int) request.parameters().whole("after", 0, Integer.MAX_VALUE, 0);
+        int limit = (int) request.parameters().whole("limit", 1, MAX_DECISIONS, 20);
+        return find(request, FirmRight.READ)
+                .compose(order -> store.decisions(order.id(), after, limit)
+                        .map(found -> array(found, each -> records.document(order.id(), each))))
+                .map(documents -> Reply.ok(JsonObject.of("decisions", documents)));
+    }
+
+    /** Orders of other accounts look like unknown ones. */
+    private Future<ParentStore.Stored> find(Request request, FirmRight right) {
+        long id = request.parameters().whole("id", 1, Long.MAX_VALUE);
+        return runner.read(id).map(stored -> {
+            int account = ParentJson.read(stored).instruction().owner().account();
+            if (!accounts.mayRead(request.principal(), account)) {
+                throw ParentRunner.unknown(id);
+            }
+            accounts.require(request.principal(), right, account);
+            return stored;
+        });
+    }
+
+    private Future<JsonObject> document(long id) {
+        return runner.read(id).map(ParentJson::document);
+    }
+
+    private ListedInstrument instrument(Fields fields) {
+        return NewOrder.instrument(fields.text("symbol", 16), exchange.model());
+    }
+
+    private long now() {
+        return clock.nanos() / 1_000;
+    }
+}
