@@ -7,6 +7,7 @@ import dev.bourse.bench.cluster.EngineBench;
 import dev.bourse.bench.core.CoreBench;
 import dev.bourse.bench.gateway.FixBench;
 import dev.bourse.bench.gateway.GatewayBench;
+import dev.bourse.bench.gateway.ProtocolsBench;
 import dev.bourse.bench.history.HistoryBench;
 import dev.bourse.bench.matching.MatchingBench;
 import dev.bourse.bench.pipeline.CacheBench;
@@ -47,6 +48,7 @@ public final class Benchmarks {
             case "sequencer" -> SequencerBench.main(rest);
             case "gateway" -> GatewayBench.main(rest);
             case "fix" -> FixBench.main(rest);
+            case "protocols" -> ProtocolsBench.main(rest);
             case "reporting" -> ReportingBench.main(rest);
             case "history" -> HistoryBench.main(rest);
             case "analyse" -> AnalyseBench.main(rest);
@@ -54,7 +56,7 @@ public final class Benchmarks {
             default -> {
                 System.err.println("bourse: bench: '" + arguments[0]
                         + "' is not a benchmark; allowed are pipeline, cache, cluster, engines, scale, match, core,"
-                        + " sequencer, gateway, fix, browsers, reporting, history, analyse and jmh");
+                        + " sequencer, gateway, fix, protocols, browsers, reporting, history, analyse and jmh");
                 System.exit(2);
             }
         }

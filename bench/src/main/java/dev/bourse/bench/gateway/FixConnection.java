@@ -41,6 +41,7 @@ final class FixConnection extends Connection {
     private int sent;
     private int answered;
     private boolean loggedOn;
+    private char answerType = ExecType.NEW;
 
     /** Connects and logs on. Half of the traders should buy, so that each order trades. */
     FixConnection(int port, Trader trader, boolean buys, int symbols) throws IOException {
@@ -60,6 +61,12 @@ final class FixConnection extends Connection {
                 throw new IOException("no Logon within 60 s");
             }
         }
+    }
+
+    /** Takes the execution of an order as its answer. All orders must then trade at once. */
+    FixConnection untilExecution() {
+        answerType = ExecType.TRADE;
+        return this;
     }
 
     @Override
@@ -98,8 +105,8 @@ final class FixConnection extends Connection {
         switch (bytes[type + TYPE.length]) {
             case '8' -> {
                 byte execType = bytes[find(bytes, type, end, EXEC_TYPE) + EXEC_TYPE.length];
-                if (execType == ExecType.NEW || execType == ExecType.REJECTED) {
-                    listener.onAnswer(dueNanos[answered++ % WINDOW], execType == ExecType.NEW ? 201 : 422);
+                if (execType == answerType || execType == ExecType.REJECTED) {
+                    listener.onAnswer(dueNanos[answered++ % WINDOW], execType == answerType ? 201 : 422);
                 }
             }
             case 'A' -> loggedOn = true;

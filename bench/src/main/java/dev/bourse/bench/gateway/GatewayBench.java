@@ -108,8 +108,9 @@ public final class GatewayBench {
         Path folder = Files.createTempDirectory("bourse-bench");
         try (ChildJvm server = start(kind, folder, exchangePort, UNLIMITED)) {
             int port = Integer.parseInt(server.await("ready"));
-            List<Trader> traders =
-                    kind.isGateway() ? new TradersSetup(port, folder).open(SYMBOLS, connections) : placeholders();
+            List<Trader> traders = kind.isGateway()
+                    ? new TradersSetup(port, folder).open(SYMBOLS, connections)
+                    : placeholders(connections);
             for (Way way : ways) {
                 // A null handler does not check credentials, so signed requests make no difference.
                 if (kind.isGateway() || way != Way.SIGNED) {
@@ -147,7 +148,7 @@ public final class GatewayBench {
         return made;
     }
 
-    private List<Trader> placeholders() {
+    static List<Trader> placeholders(int connections) {
         Trader placeholder = new Trader("x".repeat(TOKEN_BYTES), "key", Secret.of(new byte[32]));
         return Collections.nCopies(connections, placeholder);
     }

@@ -21,6 +21,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Entry point of the measured server. It ends when its standard input ends. */
 final class MeasuredServer {
+    private static final Map<String, String> DEFAULTS = Map.of(
+            "gateway.port", "0",
+            "gateway.binary", "true",
+            "gateway.binary-port", "0",
+            "gateway.password-memory", "64",
+            "gateway.password-passes", "1",
+            "gateway.attempts-per-minute", "1000000");
+
     private MeasuredServer() {}
 
     /** Arguments: kind, folder, port of the exchange, and settings of the gateway as {@code key=value}. */
@@ -37,6 +45,7 @@ final class MeasuredServer {
             port = gateway(kind, folder, Integer.parseInt(arguments[2]), settings);
         } else {
             Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+            System.out.println("binary " + NullBinaryServer.start(vertx).await(60, TimeUnit.SECONDS));
             System.out.println("fix "
                     + NullAcceptor.start(vertx, kind == ServerKind.CONTRACT).await(60, TimeUnit.SECONDS));
             port = NullServer.start(vertx, kind == ServerKind.CONTRACT).await(60, TimeUnit.SECONDS);
@@ -52,14 +61,10 @@ final class MeasuredServer {
             throws TimeoutException {
         EmbeddedPostgres database =
                 EmbeddedPostgres.at(folder.resolve("postgres"), FreePorts.tcp()).start();
-        Map<String, String> settings = new HashMap<>(Map.of(
-                "database.url", database.url(),
-                "gateway.port", "0",
-                "gateway.folder", folder.resolve("gateway").toString(),
-                "gateway.password-memory", "64",
-                "gateway.password-passes", "1",
-                "gateway.attempts-per-minute", "1000000",
-                "gateway.exchange", kind == ServerKind.CORE ? "in-process" : "sequencer"));
+        Map<String, String> settings = new HashMap<>(DEFAULTS);
+        settings.put("database.url", database.url());
+        settings.put("gateway.folder", folder.resolve("gateway").toString());
+        settings.put("gateway.exchange", kind == ServerKind.CORE ? "in-process" : "sequencer");
         settings.putAll(given);
         GatewayGroup group = new GatewayGroup();
         if (kind == ServerKind.GATEWAY) {
@@ -87,6 +92,7 @@ final class MeasuredServer {
         if (!read.faults().isEmpty()) {
             throw new IllegalArgumentException(read.faults().toString());
         }
+        System.out.println("binary " + group.binaryPort());
         startFix(group);
         return group.port();
     }

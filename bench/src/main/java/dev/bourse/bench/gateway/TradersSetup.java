@@ -55,6 +55,23 @@ final class TradersSetup {
         return made;
     }
 
+    /** Offers more shares of each instrument at 100.00 than a benchmark can buy. */
+    void offerShares(int symbols) throws IOException, InterruptedException {
+        String seller = trader("seller", symbols).token();
+        for (int i = 0; i < symbols; i++) {
+            call(
+                    "POST",
+                    "/v1/order",
+                    seller,
+                    new JsonObject()
+                            .put("symbol", "S" + i)
+                            .put("side", "sell")
+                            .put("orderType", "limit")
+                            .put("price", "100.00")
+                            .put("quantity", "100000000"));
+        }
+    }
+
     private void instrument(int number) throws IOException, InterruptedException {
         call(
                 "POST",

@@ -1,0 +1,47 @@
+package dev.bourse.bench.gateway;
+
+import dev.bourse.client.protocol.ConfirmedEncoder;
+import dev.bourse.client.protocol.MessageHeaderEncoder;
+import dev.bourse.client.protocol.OrderAcceptedEncoder;
+import dev.bourse.client.protocol.OrderExecutedEncoder;
+import dev.bourse.client.protocol.PlaceOrderEncoder;
+import dev.bourse.gateway.binary.BinaryFraming;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.parsetools.RecordParser;
+import java.util.Arrays;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** The sockets and framing of the binary gateway. It answers each order at once with the three messages of a trade. */
+final class NullBinaryServer {
+
+    private NullBinaryServer() {}
+
+    /** Starts a server on a free port of the loopback address. */
+    static Future<Integer> start(Vertx vertx) {
+        Buffer trade = trade();
+        return vertx.createNetServer()
+                .connectHandler(socket -> {
+                    RecordParser input = RecordParser.newFixed(1, socket).exceptionHandler(reset -> socket.close());
+                    BinaryFraming.FrameListener orders = (template, block) -> {
+                        if (template == PlaceOrderEncoder.TEMPLATE_ID) {
+                            socket.write(trade);
+                        }
+                    };
+                    new BinaryFraming(input, orders, fault -> socket.close()).start();
+                })
+                .listen(0, "127.0.0.1")
+                .map(NetServer::actualPort);
+    }
+
+    private static Buffer trade() {
+        UnsafeBuffer bytes = new UnsafeBuffer(new byte[512]);
+        MessageHeaderEncoder header = new MessageHeaderEncoder();
+        int end = new ConfirmedEncoder().wrapAndApplyHeader(bytes, 0, header).limit();
+        end = new OrderAcceptedEncoder().wrapAndApplyHeader(bytes, end, header).limit();
+        end = new OrderExecutedEncoder().wrapAndApplyHeader(bytes, end, header).limit();
+        return Buffer.buffer(Arrays.copyOf(bytes.byteArray(), end));
+    }
+}

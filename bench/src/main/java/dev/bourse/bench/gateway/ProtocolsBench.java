@@ -1,0 +1,164 @@
+package dev.bourse.bench.gateway;
+
+import dev.bourse.bench.gateway.OrderRequests.Trader;
+import dev.bourse.bench.process.ChildJvm;
+import dev.bourse.gateway.order.Fields;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.DoubleStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+
+/**
+ * Measures the time from an order to its execution for all four protocols, beside a server that answers at once. Each
+ * order buys from a large resting order. The protocols take turns, so that other load affects all of them.
+ *
+ * <p>{@code protocols [--rate N] [--seconds N] [--warm-up N] [--connections N] [--port N]}
+ */
+public final class ProtocolsBench {
+    private static final double TURN_SECONDS = 2;
+    private static final String ROW = "%-10s %8s %8s %8s %7s   %11s %8s %8s %7s%n";
+
+    private final int rate;
+    private final int seconds;
+    private final int warmUpSeconds;
+    private final int connections;
+    private final int exchangePort;
+
+    private enum OrderProtocol {
+        BINARY,
+        WEBSOCKET,
+        REST,
+        FIX
+    }
+
+    private record ServerPorts(int binary, int fix, int http) {}
+
+    /** The load and the results of one protocol. */
+    private static final class ProtocolRun {
+        final OpenLoop loop;
+        final Histogram latencies = new Histogram(3);
+        long cpuNanos;
+
+        ProtocolRun(OpenLoop loop) {
+            this.loop = loop;
+        }
+
+        LongStream micros() {
+            return LongStream.concat(
+                            DoubleStream.of(50, 99, 99.9).mapToLong(latencies::getValueAtPercentile),
+                            LongStream.of(cpuNanos / latencies.getTotalCount()))
+                    .map(TimeUnit.NANOSECONDS::toMicros);
+        }
+    }
+
+    private ProtocolsBench(List<String> options) {
+        rate = Integer.parseInt(GatewayBench.text(options, "--rate", "2000"));
+        seconds = Integer.parseInt(GatewayBench.text(options, "--seconds", "10"));
+        warmUpSeconds = Integer.parseInt(GatewayBench.text(options, "--warm-up", "10"));
+        connections = Integer.parseInt(GatewayBench.text(options, "--connections", "16"));
+        exchangePort = Integer.parseInt(GatewayBench.text(options, "--port", "19800"));
+    }
+
+    /** Runs the measurements and prints them. */
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        ProtocolsBench bench = new ProtocolsBench(List.of(arguments));
+        System.out.printf("From order to execution at %d orders/s, with a journaled node%n", bench.rate);
+        List<ProtocolRun> real = bench.measure(ServerKind.GATEWAY);
+        List<ProtocolRun> empty = bench.measure(ServerKind.NULL);
+        System.out.printf(ROW, "protocol", "p50 us", "p99", "p99.9", "cpu us", "null: p50", "p99", "p99.9", "cpu us");
+        for (OrderProtocol protocol : OrderProtocol.values()) {
+            LongStream figures = Stream.of(real, empty)
+                    .flatMapToLong(runs -> runs.get(protocol.ordinal()).micros());
+            System.out.printf(
+                    ROW,
+                    Stream.concat(Stream.of(Fields.word(protocol)), figures.boxed())
+                            .toArray());
+        }
+    }
+
+    private List<ProtocolRun> measure(ServerKind kind) throws IOException, InterruptedException {
+        Path folder = Files.createTempDirectory("bourse-bench");
+        List<ProtocolRun> runs = new ArrayList<>();
+        try (ChildJvm server = GatewayBench.start(kind, folder, exchangePort, GatewayBench.UNLIMITED)) {
+            ServerPorts ports = new ServerPorts(
+                    Integer.parseInt(server.await("binary")),
+                    Integer.parseInt(server.await("fix")),
+                    Integer.parseInt(server.await("ready")));
+            server.discardOutput();
+            Iterator<Trader> buyers = buyers(kind, ports.http(), folder).iterator();
+            for (OrderProtocol protocol : OrderProtocol.values()) {
+                runs.add(new ProtocolRun(connect(protocol, ports, buyers)));
+            }
+            warmUp(runs, kind.isGateway() ? warmUpSeconds : warmUpSeconds / 3);
+            for (int turn = 0; turn * TURN_SECONDS < seconds; turn++) {
+                for (ProtocolRun run : runs) {
+                    takeTurn(run, server);
+                }
+            }
+        } finally {
+            runs.forEach(run -> CloseHelper.quietClose(run.loop));
+            IoUtil.delete(folder.toFile(), true);
+        }
+        return runs;
+    }
+
+    /** Ends at the measured rate, so that the compilers have time to finish. */
+    private void warmUp(List<ProtocolRun> runs, int secondsOfEach) throws IOException {
+        for (int second = 0; second < secondsOfEach; second++) {
+            for (ProtocolRun run : runs) {
+                if (second < secondsOfEach / 2) {
+                    run.loop.full(1);
+                } else {
+                    run.loop.atRate(rate, 1);
+                }
+            }
+        }
+    }
+
+    private void takeTurn(ProtocolRun run, ChildJvm server) throws IOException {
+        long before = server.cpuNanos();
+        OpenLoop.Result result = run.loop.atRate(rate, TURN_SECONDS);
+        if (result.accepted() != result.sent()) {
+            throw new IOException("only " + result.accepted() + " of " + result.sent() + " orders were executed");
+        }
+        run.cpuNanos += server.cpuNanos() - before;
+        run.latencies.add(result.latencies());
+    }
+
+    /** Each connection has its own account, so that it gets only its own executions. */
+    private List<Trader> buyers(ServerKind kind, int port, Path folder) throws IOException, InterruptedException {
+        int count = connections * OrderProtocol.values().length;
+        if (!kind.isGateway()) {
+            return GatewayBench.placeholders(count);
+        }
+        TradersSetup setup = new TradersSetup(port, folder);
+        List<Trader> buyers = setup.open(GatewayBench.SYMBOLS, count);
+        setup.offerShares(GatewayBench.SYMBOLS);
+        return buyers;
+    }
+
+    private OpenLoop connect(OrderProtocol protocol, ServerPorts ports, Iterator<Trader> buyers) throws IOException {
+        List<Connection> opened = new ArrayList<>();
+        while (opened.size() < connections) {
+            Trader buyer = buyers.next();
+            OrderRequests requests = new OrderRequests(buyer, false, true, GatewayBench.SYMBOLS);
+            opened.add(
+                    switch (protocol) {
+                        case BINARY -> new BinaryConnection(ports.binary(), buyer);
+                        case WEBSOCKET -> new SocketConnection("", ports.http(), requests);
+                        case REST -> new RestConnection("", ports.http(), requests);
+                        case FIX -> new FixConnection(ports.fix(), buyer, true, GatewayBench.SYMBOLS).untilExecution();
+                    });
+        }
+        return new OpenLoop(opened);
+    }
+}
