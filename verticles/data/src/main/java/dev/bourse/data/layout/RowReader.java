@@ -31,6 +31,7 @@ public final class RowReader {
         private final List<String> names;
         private final Layout layout;
         private final TimeText times;
+        private final SameSecond shortcut;
         private final RowTicks ticks;
         private final boolean hasReceiveTime;
         private boolean described;
@@ -39,6 +40,7 @@ public final class RowReader {
             names = first.names();
             layout = survey.layoutOf(first);
             times = survey.times(layout);
+            shortcut = new SameSecond(times, layout.column(ColumnRole.TIME));
             ticks = new RowTicks(layout, new NumberText(survey.mark()), notes);
             hasReceiveTime =
                     layout.has(ColumnRole.TIME) && layout.name(ColumnRole.TIME).equals(Row.RECEIVED);
@@ -84,7 +86,7 @@ public final class RowReader {
     }
 
     private void emit(Shape shape, Row row, long origin, Consumer<FileTick> sink) {
-        long nanos = shape.times.read(row);
+        long nanos = shape.shortcut.read(row);
         int symbol = symbol(shape.layout, row);
         if (!shape.described) {
             describe(shape, row, nanos);

@@ -290,6 +290,18 @@ final class RecordingTest {
     }
 
     @Test
+    void timesOfOneSecondDifferByTheirDecimalsAndZones() throws IOException {
+        Reading reading =
+                read("", HEADER + "@.1Z,1,1\n@.25Z,2,1\n@.3x,3,1\n@.4-01:00,4,1\n".replace("@", "2025-03-04T10:00:05"));
+
+        assertThat(reading.ticks)
+                .containsExactly(
+                        "2025-03-04T10:00:05.100Z ABC 1 1",
+                        "2025-03-04T10:00:05.250Z ABC 2 1",
+                        "2025-03-04T11:00:05.400Z ABC 4 1");
+    }
+
+    @Test
     void twoSpacesAlignColumnsUnlessTheyAreAnEmptyCell() throws IOException {
         assertThat(read("", "  time  price size\n@   10.5    2\n@      9  300\n".replace("@", AT)).ticks)
                 .containsExactly(AT + " ABC 10.5 2", AT + " ABC 9 300");
