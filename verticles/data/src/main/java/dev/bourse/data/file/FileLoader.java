@@ -129,7 +129,7 @@ final class FileLoader implements AutoCloseable {
             tick.symbol = symbol;
             tick.nanos = time * FileTick.MILLI;
             tick.origin = ledger.origin(counters.records() + 1);
-            tick.id = records.tradeId();
+            tick.id = records.tradeId() == 0 ? FileTick.NO_ID : FileTick.unorderedId(records.tradeId());
             tick.price = price;
             tick.size = size;
             tick.flags = flags;

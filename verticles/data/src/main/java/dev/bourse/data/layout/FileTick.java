@@ -39,6 +39,11 @@ public final class FileTick {
     /** See {@link dev.bourse.shared.message.TickFlags}. */
     public int flags;
 
+    /** An id that names a trade, but leaves it at its place in the file. */
+    public static long unorderedId(long bits) {
+        return bits | Long.MIN_VALUE;
+    }
+
     /** Milliseconds since 1970. */
     public long millis() {
         return nanos / MILLI;

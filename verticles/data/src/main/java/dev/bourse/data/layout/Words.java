@@ -127,7 +127,7 @@ final class Words {
         for (int index = row.from(column); index < row.to(column); index++) {
             hash = (hash ^ row.bytes()[index]) * FNV_PRIME;
         }
-        return hash | Long.MIN_VALUE;
+        return FileTick.unorderedId(hash);
     }
 
     /** Whether a cell is empty, or has a word that programs write for no value. */

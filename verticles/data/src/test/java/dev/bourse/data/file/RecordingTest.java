@@ -310,10 +310,10 @@ final class RecordingTest {
     }
 
     @Test
-    void aBrokenTradeOfItchIsRemoved() throws IOException {
-        ByteBuffer itch = ByteBuffer.allocate(14 + 2 * 46 + 21);
+    void aBrokenTradeOfItchIsRemovedAndTheOthersKeepTheirOrder() throws IOException {
+        ByteBuffer itch = ByteBuffer.allocate(14 + 3 * 46 + 21);
         itch.putShort((short) 12).put((byte) 'S').put(new byte[11]);
-        for (int match = 1; match <= 2; match++) {
+        for (int match = 3; match > 0; match--) {
             itch.putShort((short) 44).put((byte) 'P').put(new byte[19]);
             itch.putInt(100).put(bytes("ABC     ")).putInt(match * 10_000).putLong(match);
         }
@@ -321,7 +321,7 @@ final class RecordingTest {
 
         Reading reading = Reading.of("--date 2025-03-04", Files.write(folder.resolve("itch"), itch.array()));
 
-        assertThat(reading.ticks).containsExactly("2025-03-04T05:00:00Z ABC 2 100");
+        assertThat(reading.ticks).containsExactly("2025-03-04T05:00:00Z ABC 3 100", "2025-03-04T05:00:00Z ABC 2 100");
         assertThat(reading.rejects).isEmpty();
     }
 
