@@ -64,7 +64,9 @@ final class Participant {
                         .setURI(GatewayCalls.SOCKETS))
                 .onSuccess(this::begin)
                 .onFailure(failed -> {
-                    counts.failed(credentials.user() + ": " + failed.getMessage());
+                    if (!closed) {
+                        counts.failed(credentials.user() + ": " + failed.getMessage());
+                    }
                     reconnect();
                 });
     }
