@@ -16,7 +16,7 @@ import net.jqwik.api.Property;
 class ExactlyOnceTest {
     @Property(tries = 40)
     void eachStoredRequestIsAnsweredOnceAndEachEventOfAnOrderIsReportedOnceInOrder(@ForAll long seed) {
-        SimulatedSession session = new SimulatedSession();
+        SimulatedFixSession session = new SimulatedFixSession();
 
         List<String> requests = trade(session, new Random(seed));
         session.die();
@@ -40,7 +40,7 @@ class ExactlyOnceTest {
     }
 
     /** Returns the ClOrdIDs of the requests that were stored. */
-    private static List<String> trade(SimulatedSession session, Random random) {
+    private static List<String> trade(SimulatedFixSession session, Random random) {
         List<String> requests = new ArrayList<>();
         int stored = 0;
         for (int step = 0; step < 250; step++) {
@@ -86,7 +86,7 @@ class ExactlyOnceTest {
                 || !FixFrames.field(message, 41).isEmpty();
     }
 
-    private static List<String> fields(SimulatedSession session, Predicate<String> messages, int tag) {
+    private static List<String> fields(SimulatedFixSession session, Predicate<String> messages, int tag) {
         return session.delivered.stream()
                 .filter(messages)
                 .map(message -> FixFrames.field(message, tag))

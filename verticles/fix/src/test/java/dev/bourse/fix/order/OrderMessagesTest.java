@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OrderMessagesTest {
     private static final String BUY = "35=D|11=a|44=100|38=10";
 
-    private final SimulatedSession session = new SimulatedSession();
+    private final SimulatedFixSession session = new SimulatedFixSession();
 
     @ParameterizedTest
     @CsvSource(
@@ -85,7 +85,7 @@ class OrderMessagesTest {
         session.store(false);
         session.sendCommands(() -> false);
         session.die();
-        session.nowMillis += SimulatedSession.LIFETIME_MILLIS + 1;
+        session.nowMillis += SimulatedFixSession.LIFETIME_MILLIS + 1;
         expect("11=a|150=8");
         session.restartExchangeFromSnapshot();
 

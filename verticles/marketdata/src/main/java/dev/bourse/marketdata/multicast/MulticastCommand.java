@@ -1,7 +1,7 @@
 package dev.bourse.marketdata.multicast;
 
-import dev.bourse.marketdata.feed.FeedReport;
 import dev.bourse.marketdata.feed.FeedSectors;
+import dev.bourse.marketdata.feed.MulticastReport;
 import dev.bourse.shared.time.Clock;
 import io.aeron.Aeron;
 import java.io.File;
@@ -49,7 +49,7 @@ public final class MulticastCommand implements Callable<Integer> {
 
     private final List<FollowedSector> sectors = new ArrayList<>();
 
-    private record FollowedSector(MulticastReceiver receiver, FeedReport report) {}
+    private record FollowedSector(MulticastReceiver receiver, MulticastReport report) {}
 
     /** Runs the command, and returns its exit code. */
     public static int run(String... arguments) {
@@ -115,7 +115,7 @@ public final class MulticastCommand implements Callable<Integer> {
     }
 
     private void join(Aeron aeron, int sector) {
-        FeedReport report = new FeedReport(sector, MulticastCommand::print);
+        MulticastReport report = new MulticastReport(sector, MulticastCommand::print);
         sectors.add(new FollowedSector(new MulticastReceiver(aeron, lines, sector, report), report));
     }
 

@@ -30,7 +30,7 @@ class TwoLinesTest {
     private final FeedReceiver receiver = new FeedReceiver(
             2,
             1 << 12,
-            new FeedReport(1, report::add),
+            new MulticastReport(1, report::add),
             (line, after, until) -> senders.get(line).request("receiver", after, until));
     private long now;
 
@@ -132,7 +132,7 @@ class TwoLinesTest {
 
     @Test
     void theSummaryNamesASilentLine() {
-        FeedReport summary = new FeedReport(1, report::add);
+        MulticastReport summary = new MulticastReport(1, report::add);
         summary.summarise(receiver);
         senders.get(0).loses = number -> true;
         run(1, 0);

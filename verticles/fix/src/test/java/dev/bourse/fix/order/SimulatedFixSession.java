@@ -27,7 +27,7 @@ import quickfix.Message;
 import quickfix.SessionID;
 
 /** A session of account 1 with the real sequencer and core. The test decides when it stores, sends, reads and dies. */
-final class SimulatedSession implements OrderClient, SequencedExchange.Listener {
+final class SimulatedFixSession implements OrderClient, SequencedExchange.Listener {
     static final long LIFETIME_MILLIS = 30_000;
     private static final int STREAM = 7;
 
@@ -50,7 +50,7 @@ final class SimulatedSession implements OrderClient, SequencedExchange.Listener 
     private long reported;
     private long sequence;
 
-    SimulatedSession() {
+    SimulatedFixSession() {
         operate(writer.market().addAsset(0, 1, 2, "USD"));
         operate(writer.market().addAsset(0, 2, 0, "ACME"));
         operate(writer.market().addInstrument(0, 1, 2, 1, 0, 10, 1, 1, "ACME"));

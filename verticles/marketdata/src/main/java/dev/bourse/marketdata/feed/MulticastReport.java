@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** Describes the gaps of a sector while they happen, and its state on request. */
-public final class FeedReport implements FeedListener {
+public final class MulticastReport implements FeedListener {
 
     private final int sector;
     private final Consumer<String> out;
     private final Map<Integer, Long> reportedMessages = new HashMap<>();
 
     /** @param out receives each line of text */
-    public FeedReport(int sector, Consumer<String> out) {
+    public MulticastReport(int sector, Consumer<String> out) {
         this.sector = sector;
         this.out = out;
     }
