@@ -176,6 +176,8 @@ class BrokersIT {
         try (SocketClient viewer = new SocketClient(gateway).logIn(member(firm, "viewer"))) {
             viewer.send("{\"type\":\"subscribe\"}");
             viewer.next();
+            viewer.send("{\"type\":\"cancel-on-disconnect\"}");
+            assertThat(viewer.next().getJsonObject("problem").getString("code")).isEqualTo("firm-right-missing");
             try (SocketClient trader = new SocketClient(gateway).logIn(member(firm, "trader"))) {
                 trader.placeUntilDisconnect(300, buy(firm + 1));
                 assertThat(viewer.next().getInteger("account")).isEqualTo(firm + 1);

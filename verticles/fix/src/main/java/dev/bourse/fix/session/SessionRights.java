@@ -86,7 +86,7 @@ final class SessionRights implements OrderClient {
     @Override
     public long connectionId() {
         if (cancellation.seconds() != cancelSeconds) {
-            cancellation.start(gateway.accounts().home(principal), cancelSeconds);
+            cancellation.start(gateway.accounts().timerOwner(principal), cancelSeconds);
         }
         return cancellation.connectionId();
     }

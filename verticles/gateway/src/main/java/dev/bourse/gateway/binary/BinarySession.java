@@ -211,7 +211,7 @@ final class BinarySession implements EventSink {
         }
         Call.CANCEL_AFTER.check(principal);
         return cancelOnDisconnect
-                .start(services.events().account(principal).id(), seconds)
+                .start(services.events().timerOwner(principal), seconds)
                 .map(new JsonObject());
     }
 

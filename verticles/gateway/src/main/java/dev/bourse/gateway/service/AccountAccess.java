@@ -45,6 +45,18 @@ public final class AccountAccess {
         };
     }
 
+    /**
+     * The account or firm whose cancel timer covers the orders of a connection. A firm has few timers, so only members
+     * who trade for several accounts get one.
+     */
+    public int timerOwner(Principal principal) {
+        if (!(affiliation(principal) instanceof FirmMembership member)) {
+            return home(principal);
+        }
+        int any = trading(principal, member.accounts().stream().findAny().orElse(member.firm()));
+        return member.accounts().size() == 1 ? any : member.firm();
+    }
+
     /** Whether the caller may place, change and cancel the orders of an account. */
     public boolean mayTrade(Principal principal, int account) {
         return may(principal, FirmRight.TRADE, account);

@@ -39,6 +39,11 @@ public final class EventCalls {
         return accounts.account(accounts.home(principal));
     }
 
+    /** See {@link AccountAccess#timerOwner}. */
+    public int timerOwner(Principal principal) {
+        return accounts.timerOwner(principal);
+    }
+
     /** The account that a subscription names, otherwise the caller's own account or firm. */
     public Account account(Principal principal, Fields subscription) {
         return subscription.has("account") ? accounts.read(principal, subscription) : account(principal);

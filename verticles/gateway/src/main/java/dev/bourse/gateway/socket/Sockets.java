@@ -113,7 +113,7 @@ public final class Sockets implements SocketServer.Service<Client> {
         exchange.requireCurrent();
         long seconds = message.whole("seconds", 5, 300, 10);
         return client.cancelOnDisconnect()
-                .start(events.account(client.principal()).id(), seconds)
+                .start(events.timerOwner(client.principal()), seconds)
                 .map(started -> Reply.ok(new JsonObject().put("seconds", seconds)));
     }
 

@@ -85,9 +85,10 @@ public final class CoreView {
         return state.accounts.ledger().accountEnd();
     }
 
-    /** Returns whether there is an open account with this number. */
+    /** Returns whether there is an open account with this number. A firm is none. */
     public boolean isOpen(int accountId) {
-        return state.accounts.isOpen(state.accounts.find(accountId));
+        int account = state.accounts.find(accountId);
+        return state.accounts.isOpen(account) && !state.accounts.isFirm(account);
     }
 
     /** Returns an account's verification state. */
