@@ -246,6 +246,14 @@ spec:
           annotations:
             summary: "{{ $labels.pod }} no longer follows the exchange"
             description: 'Its users see old data. The log has the reason. After a restart, it continues from its newest snapshot.'
+        - alert: BourseFixCannotStore
+          expr: increase(bourse_fix_commits_failed_total[10m]) > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $labels.pod }} has disconnected FIX clients, because it cannot store their sessions"
+            description: 'Check PostgreSQL and its disk. No report is lost, and the other gateways go on. Clients continue when they log on again.'
         - alert: BourseReportsBehind
           expr: |-
             max by (namespace) (bourse_reporting_lag_seconds) > 60

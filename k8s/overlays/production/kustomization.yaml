@@ -9,6 +9,7 @@ resources:
 components:
   - ../../components/marketdata
   - ../../components/reporting
+  - ../../components/fix
 replicas:
   - name: bourse-data
     count: 2
@@ -29,6 +30,8 @@ images:
   - name: bourse-exchange
     newTag: 0.1.0
   - name: bourse-gateway
+    newTag: 0.1.0
+  - name: bourse-fix
     newTag: 0.1.0
   - name: bourse-marketdata
     newTag: 0.1.0

@@ -7,6 +7,7 @@ resources:
 components:
   - ../../components/marketdata
   - ../../components/reporting
+  - ../../components/fix
 replicas:
   - name: bourse-data
     count: 2

@@ -28,6 +28,8 @@ public final class FixBench {
     /** The load shares the processors with the server, so it works in rounds. The pauses count as latency. */
     private static final long PAUSE_NANOS = 500_000;
 
+    private static final int SYMBOLS = 2;
+
     private final List<String> options;
 
     private FixBench(List<String> options) {
@@ -81,11 +83,11 @@ public final class FixBench {
         int port = Integer.parseInt(server.await("ready"));
         server.discardOutput();
         List<Trader> traders = kind.isGateway()
-                ? new TradersSetup(port, folder).open(GatewayBench.SYMBOLS, sessions)
+                ? new TradersSetup(port, folder).open(SYMBOLS, sessions)
                 : Collections.nCopies(sessions, new Trader("", "key", Secret.of(new byte[32])));
         List<FixConnection> connections = new ArrayList<>();
         for (Trader trader : traders) {
-            connections.add(new FixConnection(fixPort, trader, connections.size() % 2 == 0, GatewayBench.SYMBOLS));
+            connections.add(new FixConnection(fixPort, trader, connections.size() % 2 == 0, SYMBOLS));
         }
         return connections;
     }

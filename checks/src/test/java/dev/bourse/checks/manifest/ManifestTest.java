@@ -67,7 +67,8 @@ class ManifestTest {
         Map<String, Integer> replicas = Workloads.replicas(documents);
         // Lite members store no data and do not count. The exchange and its gateway are not members.
         replicas.keySet()
-                .removeAll(List.of("web", "marketdata", "analytics", "history", "reporting", "exchange", "gateway"));
+                .removeAll(List.of(
+                        "web", "marketdata", "analytics", "history", "reporting", "exchange", "gateway", "fix"));
         int members = replicas.values().stream().mapToInt(Integer::intValue).sum();
         assertThat(Integer.parseInt(setting(documents, "BOURSE_CLUSTER_MINIMUM")))
                 .isBetween((members + 1) / 2, members - replicas.size());
@@ -236,6 +237,7 @@ class ManifestTest {
                 Map.entry("history", 1),
                 Map.entry("reporting", replicas),
                 Map.entry("exchange", 3),
+                Map.entry("fix", replicas),
                 Map.entry("gateway", replicas));
     }
 

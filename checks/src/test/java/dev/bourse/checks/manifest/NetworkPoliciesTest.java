@@ -22,17 +22,18 @@ class NetworkPoliciesTest {
                     "answers and outputs",
                     "UDP",
                     40_000,
-                    "exchange gateway marketdata analytics history reporting data state web"),
+                    "exchange fix gateway marketdata analytics history reporting data state web"),
             new Port(
                     "grid",
                     "TCP",
                     5_701,
                     "data state classification web marketdata analytics history exchange gateway"),
-            new Port("event bus", "TCP", 40_000, "data state classification web marketdata exchange gateway"),
+            new Port("event bus", "TCP", 40_000, "data state classification web marketdata exchange fix gateway"),
             new Port("metrics and changes", "TCP", 9_080, "data web exchange gateway marketdata"),
             new Port("PostgreSQL", "TCP", 5_432, SERVERS),
             new Port("Redis", "TCP", 6_379, SERVERS),
             new Port("Sentinel", "TCP", 26_379, SERVERS),
+            new Port("FIX", "TCP", 9_878, "fix"),
             new Port("http", "TCP", 8_080, "web"),
             new Port("http", "TCP", 8_090, "gateway"),
             new Port("http", "TCP", 8_091, "marketdata"),
@@ -42,10 +43,10 @@ class NetworkPoliciesTest {
 
     /** The allowed senders of each port. A port that is not listed is closed for all. */
     private static final String EXPECTED = """
-        (servers) PostgreSQL: (anywhere) (monitoring) gateway reporting
-        (servers) Redis: (anywhere) (monitoring) analytics classification data exchange gateway \
+        (servers) PostgreSQL: (anywhere) (monitoring) fix gateway reporting
+        (servers) Redis: (anywhere) (monitoring) analytics classification data exchange fix gateway \
         history marketdata reporting state web
-        (servers) Sentinel: (anywhere) (monitoring) analytics classification data exchange gateway \
+        (servers) Sentinel: (anywhere) (monitoring) analytics classification data exchange fix gateway \
         history marketdata reporting state web
         analytics answers and outputs: exchange
         analytics grid: analytics classification data history marketdata state web
@@ -54,9 +55,11 @@ class NetworkPoliciesTest {
         data event bus: analytics classification data history marketdata state web
         data grid: analytics classification data history marketdata state web
         data metrics and changes: (monitoring)
-        exchange answers and outputs: analytics data exchange gateway history marketdata reporting
-        exchange commands and archives: analytics data exchange gateway history marketdata reporting
+        exchange answers and outputs: analytics data exchange fix gateway history marketdata reporting
+        exchange commands and archives: analytics data exchange fix gateway history marketdata reporting
         exchange metrics and changes: (monitoring)
+        fix FIX: (anywhere) (monitoring)
+        fix answers and outputs: exchange
         gateway answers and outputs: exchange
         gateway http: (anywhere) (monitoring) analytics history marketdata reporting web
         gateway metrics and changes: (monitoring)

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.shared.config.StartFailure;
-import dev.bourse.shared.process.Program;
 import dev.bourse.shared.telemetry.PrometheusTelemetry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -17,9 +16,7 @@ import io.vertx.core.net.ServerSSLOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -27,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CertificateTest {
-    private static final String PASSWORD = "changeit";
 
     @TempDir
     private Path folder;
@@ -43,8 +39,8 @@ class CertificateTest {
     @Test
     @DisplayName("New connections use a renewed certificate, and an invalid one is ignored")
     void aRenewedCertificateNeedsNoRestart() throws Exception {
-        pem("old");
-        pem("new");
+        TestCertificates.create(folder, "old");
+        TestCertificates.create(folder, "new");
         install("old", "old");
         Certificate certificate = certificate();
 
@@ -73,8 +69,8 @@ class CertificateTest {
     @Test
     @DisplayName("A server does not start with the key of another certificate")
     void anInvalidPairIsRejectedAtTheStart() throws Exception {
-        pem("one");
-        pem("other");
+        TestCertificates.create(folder, "one");
+        TestCertificates.create(folder, "other");
         install("one", "other");
         assertThatThrownBy(() -> await(certificate().load()))
                 .hasRootCauseMessage("the key does not belong to the certificate")
@@ -103,39 +99,5 @@ class CertificateTest {
 
     private static <T> T await(Future<T> future) throws Exception {
         return future.await(20, TimeUnit.SECONDS);
-    }
-
-    /** Writes PEM files of a new self-signed certificate, created by the JDK's keytool. */
-    private void pem(String name) throws Exception {
-        Path store = folder.resolve(name + ".p12");
-        Program.runOrThrow(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-J-XX:TieredStopAtLevel=1",
-                "-genkeypair",
-                "-alias",
-                name,
-                "-dname",
-                "CN=" + name,
-                "-keyalg",
-                "EC",
-                "-storetype",
-                "PKCS12",
-                "-storepass",
-                PASSWORD,
-                "-keystore",
-                store.toString());
-        KeyStore keys = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
-        write(name + ".crt", "CERTIFICATE", keys.getCertificate(name).getEncoded());
-        write(
-                name + ".key",
-                "PRIVATE KEY",
-                keys.getKey(name, PASSWORD.toCharArray()).getEncoded());
-    }
-
-    private void write(String file, String kind, byte[] content) throws IOException {
-        Files.writeString(
-                folder.resolve(file),
-                "-----BEGIN " + kind + "-----\n" + Base64.getMimeEncoder().encodeToString(content) + "\n-----END "
-                        + kind + "-----\n");
     }
 }

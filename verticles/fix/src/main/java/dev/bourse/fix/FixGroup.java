@@ -89,7 +89,7 @@ public final class FixGroup implements Group {
 
     @Override
     public Optional<String> announcement() {
-        return bound.filter(address -> ownGateway).map(address -> "The exchange accepts FIX at " + address);
+        return bound.map(address -> "The exchange accepts FIX at " + address);
     }
 
     @Override

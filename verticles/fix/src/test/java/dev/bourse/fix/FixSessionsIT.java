@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.fix.TestVenue.Member;
 import dev.bourse.fix.message.FixFrames;
+import dev.bourse.shared.http.TestCertificates;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import quickfix.SessionID;
@@ -137,16 +143,19 @@ class FixSessionsIT {
     }
 
     @Test
-    void aSessionMovesToAnotherProcessAndThePreviousOneCanNoLongerTrade() throws Exception {
+    void aSessionMovesToAnotherProcessWithTlsAndThePreviousOneCanNoLongerTrade(@TempDir Path folder) throws Exception {
+        SSLContext trusting = TestCertificates.create(folder, "fix");
+        FixGroup other = venue.startAnother(
+                Map.of("gateway.tls-certificate", folder + "/fix.crt", "gateway.tls-key", folder + "/fix.key"));
         wire.logOn(venue.port(), "");
         String report = wire.send(buy("a")).expect("150=0");
         int number = FixFrames.numberOf(report);
-        FixGroup other = venue.startAnother(Map.of());
         try (FixWire moved = new FixWire(buyer)) {
             moved.next = wire.next;
+            moved.sockets = trusting.getSocketFactory();
             assertThat(FixFrames.numberOf(moved.logOn(other.port(), ""))).isGreaterThan(number);
 
-            assertThat(wire.send(buy("fenced")).read()).isEmpty();
+            assertThat(wire.endsAfter(buy("fenced"))).isTrue();
             sell(20);
 
             moved.expect("11=a|150=F|39=2");
@@ -155,6 +164,57 @@ class FixSessionsIT {
             moved.send("35=H|11=fenced|54=1|55=" + symbol).expect("39=8|103=5");
         } finally {
             other.stop().await();
+        }
+    }
+
+    @Test
+    void aFirmTradesForItsCustomersAndHasDropCopiesOfAllOrOne() throws IOException {
+        int firm = venue.operate("PUT", "/v1/firms", JsonObject.of("name", "North", "maxAccounts", 2))
+                .getInteger("firm");
+        Member admin = venue.memberOf(firm, "admin");
+        Member viewer = venue.memberOf(firm, "viewer");
+        venue.call(
+                admin.token(),
+                "POST",
+                "/v1/firms/" + firm + "/accounts",
+                JsonObject.of("accounts", JsonArray.of(JsonObject.of("name", "Ada"), JsonObject.of("name", "Ben"))));
+        int ada = firm + 1;
+        int ben = firm + 2;
+        List.of(ada, ben).forEach(venue::fund);
+        try (FixWire desk = new FixWire(admin);
+                FixWire all = new FixWire(viewer, new SessionID("FIX.4.4", "RISK", "BOURSE-DROP"));
+                FixWire one = new FixWire(viewer, new SessionID("FIX.4.4", "RISK", "", "BOURSE-DROP", "" + ben))) {
+            List.of(desk, all, one).forEach(client -> client.logOn(venue.port(), "|8013=Y"));
+
+            desk.send(buy("foreign") + "|1=" + buyer.account()).expect("150=8|103=15");
+            desk.send(buy("a") + "|1=" + ada).expect("150=0");
+            desk.send(buy("b") + "|1=" + ben).expect("150=0");
+            desk.send("35=q|11=c|530=7|1=" + firm + TIME).expect("150=4");
+            desk.expect("150=4");
+            desk.expect("35=r|533=2");
+
+            all.expect("150=0|1=" + ada);
+            all.expect("150=0|1=" + ben);
+            one.expect("150=0|1=" + ben);
+        }
+    }
+
+    @Test
+    void aLongResendHasEachReportOnceAndInOrder() throws IOException {
+        wire.logOn(venue.port(), "");
+        List<String> reports = new ArrayList<>();
+        for (int i = 0; i < 70; i++) {
+            reports.add(wire.send("35=H|54=1|55=X|11=" + i).read());
+        }
+
+        wire.send("35=2|7=2|16=0");
+
+        for (String report : reports) {
+            String resent = wire.expect("43=Y");
+            boolean fillsGap = FixFrames.field(resent, 35).equals("4");
+            FixText.assertHas(
+                    fillsGap ? wire.read() : resent,
+                    "34=" + FixFrames.numberOf(report) + "|17=" + FixFrames.field(report, 17));
         }
     }
 

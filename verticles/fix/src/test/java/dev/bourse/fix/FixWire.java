@@ -6,6 +6,7 @@ import dev.bourse.fix.message.FixFrames;
 import dev.bourse.shared.time.Clock;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import javax.net.SocketFactory;
@@ -82,6 +83,15 @@ public final class FixWire implements AutoCloseable {
             message = framer.next();
         }
         return FixFrames.field(message, 35).equals("1") ? read() : message;
+    }
+
+    /** Whether the connection ends without an answer to a message, or had ended before. */
+    boolean endsAfter(String fields) throws IOException {
+        try {
+            return send(fields).read().isEmpty();
+        } catch (SocketException reset) {
+            return true;
+        }
     }
 
     /** Ends the connection as the standard demands. */

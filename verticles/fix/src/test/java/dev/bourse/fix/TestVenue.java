@@ -84,6 +84,7 @@ public final class TestVenue {
                 "1",
                 "gateway.attempts-per-minute",
                 "1000000"));
+        settings.putAll(Map.of("fix.cancel-timeout", "10m", "fix.request-lifetime", "10m"));
         gateway = new GatewayGroup(timeout -> node.connect(timeout, error -> {}));
         fix = new FixGroup(gateway);
         Telemetry telemetry = new PrometheusTelemetry();
@@ -167,6 +168,20 @@ public final class TestVenue {
     Member user() {
         String user = "trader" + names.incrementAndGet();
         operate("POST", "/v1/users", JsonObject.of("user", user, "password", PASSWORD, "role", "trader"));
+        return withKey(user);
+    }
+
+    /** A new user with a role in a firm. */
+    Member memberOf(int firm, String role) {
+        String user = role + names.incrementAndGet();
+        operate(
+                "POST",
+                "/v1/firms/" + firm + "/members",
+                JsonObject.of("user", user, "password", PASSWORD, "role", role));
+        return withKey(user);
+    }
+
+    private Member withKey(String user) {
         String token = logIn(user, PASSWORD);
         JsonObject key = call(token, "POST", "/v1/key", JsonObject.of("label", "fix"));
         return new Member(user, token, key.getString("key"), key.getString("secret"), 0);

@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
 final class OutputFeed {
     private static final Logger LOG = LoggerFactory.getLogger(OutputFeed.class);
     private static final int MAX_REPLAYS = 4;
+    /** Calls of {@link #passTime} for which one client can stop the replay of others. */
+    private static final int MAX_HELD = 100;
+
     private static final int QUEUE = 4_096;
     private static final long MAX_PARK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -105,6 +108,7 @@ final class OutputFeed {
         private final OutputQueue queue = new OutputQueue(QUEUE, gateway.context(), this);
         private final Promise<Void> ended = Promise.promise();
         private volatile boolean finished;
+        private int held;
 
         SharedReplay(List<FixSession> sessions) {
             this.sessions = sessions;
@@ -149,7 +153,14 @@ final class OutputFeed {
                 replays.removeIf(
                         replay -> replay.finished && replay.ended.future().isComplete());
             } else if (isWanted()) {
+                held = 0;
                 queue.release();
+            } else if (++held > MAX_HELD) {
+                logOut(
+                        sessions.stream()
+                                .filter(session -> !session.isWritable())
+                                .toList(),
+                        "The client reads too slowly");
             }
         }
 

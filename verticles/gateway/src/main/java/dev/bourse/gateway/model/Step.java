@@ -23,6 +23,14 @@ public record Step(BigDecimal size) {
      */
     public long count(String field, Object value) {
         BigDecimal number = number(field, value);
+        if (number.signum() >= 0 && number.scale() <= size.scale() && isSmall(number) && isSmall(size)) {
+            // The usual case, without the slow division of BigDecimal.
+            long units = number.movePointRight(size.scale()).longValueExact();
+            long step = size.movePointRight(size.scale()).longValueExact();
+            if (units % step == 0) {
+                return units / step;
+            }
+        }
         BigDecimal[] parts = number.divideAndRemainder(size);
         if (number.signum() < 0 || parts[1].signum() != 0 || parts[0].compareTo(MAX) > 0) {
             throw Problem.of(
@@ -31,6 +39,11 @@ public record Step(BigDecimal size) {
                     .field(field);
         }
         return parts[0].longValueExact();
+    }
+
+    /** Whether a number fits into a long, in units of the last digit of the step. */
+    private boolean isSmall(BigDecimal number) {
+        return number.precision() - number.scale() + size.scale() <= 18;
     }
 
     /** Converts steps to a decimal number, with the decimal places of the step. */

@@ -1,0 +1,6 @@
+# Adds FIX to a running exchange. The secret bourse-fix, of the type kubernetes.io/tls, has its certificate.
+apiVersion: kustomize.config.k8s.io/v1alpha1
+kind: Component
+resources:
+  - fix.yaml
+  - network.yaml
