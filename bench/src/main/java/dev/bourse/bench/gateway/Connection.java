@@ -77,9 +77,7 @@ abstract class Connection implements AutoCloseable {
      * @return number of answers
      */
     int poll(AnswerListener listener) throws IOException {
-        if (out.position() > 0) {
-            flush();
-        }
+        sendQueued();
         int read = channel.read(in);
         if (read < 0) {
             throw new EOFException("the server closed a connection");
@@ -91,6 +89,17 @@ abstract class Connection implements AutoCloseable {
         }
         in.compact();
         return count;
+    }
+
+    /** Encodes a request for {@link #sendQueued}. */
+    void queue(long dueNanos) {
+        encode(out, dueNanos);
+    }
+
+    void sendQueued() throws IOException {
+        if (out.position() > 0) {
+            flush();
+        }
     }
 
     /** Sends bytes without encoding. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.agrona.IoUtil;
 
@@ -29,6 +30,11 @@ public final class FixBench {
     private static final long PAUSE_NANOS = 500_000;
 
     private static final int SYMBOLS = 2;
+
+    /** A FIX process stores no events for the REST API. */
+    private static final List<String> SETTINGS = Stream.concat(
+                    GatewayBench.UNLIMITED.stream(), Stream.of("gateway.kept-events=1"))
+            .toList();
 
     private final List<String> options;
 
@@ -61,8 +67,7 @@ public final class FixBench {
     private void measure(String name, ServerKind kind) throws IOException, InterruptedException {
         double seconds = Double.parseDouble(option("--seconds", "10"));
         Path folder = Files.createTempDirectory("bourse-bench");
-        try (ChildJvm server = GatewayBench.start(
-                        kind, folder, Integer.parseInt(option("--port", "19800")), GatewayBench.UNLIMITED);
+        try (ChildJvm server = GatewayBench.start(kind, folder, Integer.parseInt(option("--port", "19800")), SETTINGS);
                 OpenLoop loop = new OpenLoop(connect(kind, server, folder), PAUSE_NANOS)) {
             loop.full(Double.parseDouble(option("--warm-up", "30")) / (kind.isGateway() ? 1 : 3));
             for (String rate : option("--rates", "2000,20000").split(",", -1)) {

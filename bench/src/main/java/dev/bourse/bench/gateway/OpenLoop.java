@@ -137,7 +137,11 @@ final class OpenLoop implements Connection.AnswerListener, AutoCloseable {
             Connection connection = connections.get(next);
             next = next + 1 == connections.size() ? 0 : next + 1;
             if (connection.hasRoom()) {
-                connection.send(dueNanos);
+                if (paced) {
+                    connection.queue(dueNanos);
+                } else {
+                    connection.send(dueNanos);
+                }
                 return true;
             }
         }
@@ -145,6 +149,9 @@ final class OpenLoop implements Connection.AnswerListener, AutoCloseable {
     }
 
     private void poll(boolean worked) throws IOException {
+        for (int i = 0; paced && i < connections.size(); i++) {
+            connections.get(i).sendQueued();
+        }
         int ready = paced ? 0 : selector.selectNow();
         if (ready == 0 && (paced || !worked)) {
             idle.idle();

@@ -101,7 +101,7 @@ public final class GatewayGroup implements Group {
     private Future<?> deploy(
             Clock clock, Telemetry telemetry, Settings settings, Optional<Node> node, Optional<Path> partsFolder) {
         GatewayOptions configured = GatewayOptions.from(settings, ownNode.isPresent());
-        GatewayOptions options = partsFolder.map(configured::inFolder).orElse(configured);
+        GatewayOptions options = partsFolder.map(configured::forParts).orElse(configured);
         FirstPassword first =
                 FirstPassword.from(settings, options.identity().passwords().cost());
         ExchangeAddress address = ExchangeAddress.from(settings);

@@ -74,12 +74,17 @@ public record GatewayOptions(
                 model(settings, storage.folder()));
     }
 
-    /** The same options for a gateway with another folder. It has the same secret. */
-    GatewayOptions inFolder(Path folder) {
+    /** The options without the API: another folder, the same secret, and no history of events. */
+    GatewayOptions forParts(Path folder) {
         SnapshotOptions snapshots = new SnapshotOptions(
                 folder.resolve("snapshots"),
                 model.snapshots().interval(),
                 model.snapshots().outputs());
+        ExchangeService.Limits limits = model.limits();
+        ExchangeService.Limits withoutEvents = new ExchangeService.Limits(
+                limits.maxInFlight(),
+                limits.timeout(),
+                new ReadModel.Bounds(limits.bounds().orders(), 1));
         StorageOptions moved =
                 new StorageOptions(folder, storage.secretFile(), storage.auditRetention(), storage.database());
         return new GatewayOptions(
@@ -90,7 +95,7 @@ public record GatewayOptions(
                 network,
                 sockets,
                 exchange,
-                new ModelOptions(model.limits(), model.queue(), snapshots));
+                new ModelOptions(withoutEvents, model.queue(), snapshots));
     }
 
     private static ModelOptions model(Settings settings, Path folder) {

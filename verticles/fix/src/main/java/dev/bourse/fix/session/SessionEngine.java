@@ -41,13 +41,18 @@ public final class SessionEngine {
     /** Messages after a gap that wait in memory. The ResendRequest also brings the later ones. */
     private static final int MAX_EARLY = 256;
 
+    private static final int UNCHECKED_TAG = 9_999;
+    private static final long BURST_MILLIS = 200;
+
     private final Listener listener;
+    private final MessageStore numbers;
     private final Clock clock;
     private final Session session;
     private final FixFrames frames;
     private final DataDictionary transport;
     private final DataDictionary application;
     private final WrittenMessage written = new WrittenMessage();
+    private long burstMillis;
     private int early;
     private int highestEarly;
     private boolean fillsGap;
@@ -76,6 +81,7 @@ public final class SessionEngine {
     /** @param numbers has the sequence numbers. It need not store messages */
     public SessionEngine(SessionID id, MessageStore numbers, Listener listener, Clock clock) {
         this.listener = listener;
+        this.numbers = numbers;
         this.clock = clock;
         Callbacks callbacks = new Callbacks();
         session = EngineSetup.create(id, numbers, callbacks);
@@ -102,6 +108,7 @@ public final class SessionEngine {
                     || isOtherVersion(message, DefaultApplVerID.FIELD)) {
                 logOut("ApplVerID(1128) and DefaultApplVerID(1137) must be 9");
             } else if (hasRoomFor(message)) {
+                moveAccountOfMassCancel(message, quickfix.field.Account.FIELD, UNCHECKED_TAG);
                 session.next(message);
             }
         } catch (InvalidMessage garbled) {
@@ -128,6 +135,15 @@ public final class SessionEngine {
         return fields.isSetField(tag) && !fields.getString(tag).equals(ApplVerID.FIX50SP2);
     }
 
+    /** Firms need an Account in a mass cancel. The standard has none, so it passes the validation with another tag. */
+    private static void moveAccountOfMassCancel(Message message, int from, int to) throws FieldNotFound {
+        if (message.isSetField(from)
+                && message.getHeader().getString(MsgType.FIELD).equals(MsgType.ORDER_MASS_CANCEL_REQUEST)) {
+            message.setString(to, message.getString(from));
+            message.removeField(from);
+        }
+    }
+
     /** QuickFIX/J would keep any number of messages after a gap. */
     private boolean hasRoomFor(Message message) throws FieldNotFound {
         int expected = session.getExpectedTargetNum();
@@ -148,8 +164,16 @@ public final class SessionEngine {
 
     /** Sends an application message, and returns its whole text. */
     public String send(FixBody body) {
-        written.text = frames.frame(body, session.getExpectedSenderNum(), clock.millis());
-        session.send(written);
+        long now = clock.millis();
+        written.text = frames.frame(body, session.getExpectedSenderNum(), now);
+        // To time its heartbeats, QuickFIX/J needs only the first message of a burst.
+        if (now - burstMillis < BURST_MILLIS && session.hasResponder()) {
+            unchecked(numbers::incrNextSenderMsgSeqNum);
+            listener.write(written.text);
+        } else {
+            burstMillis = now;
+            session.send(written);
+        }
         return written.text;
     }
 
@@ -163,11 +187,7 @@ public final class SessionEngine {
 
     /** Sends heartbeats, and ends a silent connection. */
     void passTime() {
-        try {
-            session.next();
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
+        unchecked(session::next);
     }
 
     /** Sends a Logout and ends the connection, without waiting for the client's. */
@@ -183,9 +203,18 @@ public final class SessionEngine {
 
     /** Gives the listener no more messages for the client. */
     void close() {
+        session.setResponder(null);
+        unchecked(session::close);
+    }
+
+    private interface StoreCall {
+        void run() throws IOException;
+    }
+
+    /** The store of the numbers is in memory, so it does not fail. */
+    private static void unchecked(StoreCall call) {
         try {
-            session.setResponder(null);
-            session.close();
+            call.run();
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
@@ -211,6 +240,7 @@ public final class SessionEngine {
         @Override
         public void fromApp(Message message, SessionID id)
                 throws FieldNotFound, IncorrectTagValue, UnsupportedMessageType {
+            moveAccountOfMassCancel(message, UNCHECKED_TAG, quickfix.field.Account.FIELD);
             if (!listener.onApplication(message.getHeader().getString(MsgType.FIELD), message)) {
                 throw new UnsupportedMessageType();
             }
