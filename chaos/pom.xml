@@ -26,6 +26,20 @@
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-standalone</artifactId>
     </dependency>
+    <!-- The example client runs on the engine of verticles/fix. It refers to the messages of all versions. -->
+    <dependency>
+      <groupId>org.quickfixj</groupId>
+      <artifactId>quickfixj-examples-banzai</artifactId>
+      <version>2.1.0</version>
+      <exclusions>
+        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.quickfixj</groupId>
+      <artifactId>quickfixj-messages-all</artifactId>
+      <version>${quickfixj.version}</version>
+    </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-shared</artifactId>

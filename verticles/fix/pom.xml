@@ -39,6 +39,10 @@
       <artifactId>bourse-gateway</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-marketdata</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.quickfixj</groupId>
       <artifactId>quickfixj-core</artifactId>
     </dependency>

@@ -61,11 +61,17 @@ public final class ChaosCommand {
         List<ExchangeScenario> ofExchange = ExchangeScenario.all().stream()
                 .filter(scenario -> isSelected(given, scenario.name()))
                 .toList();
-        if (chosen.isEmpty() && ofExchange.isEmpty()) {
+        List<FixScenario> ofFix = FixScenario.all().stream()
+                .filter(scenario -> isSelected(given, scenario.name()))
+                .toList();
+        if (chosen.isEmpty() && ofExchange.isEmpty() && ofFix.isEmpty()) {
             usage(err);
             return 1;
         }
         boolean good = chosen.isEmpty() || analysis(given, seed, chosen, out);
+        for (FixScenario scenario : ofFix) {
+            good &= fix(scenario, folder(given), out);
+        }
         ExchangeSuite exchange =
                 new ExchangeSuite(groupCommands(), folder(given), (int) number(given, "orders", 5_000), seed);
         return (ofExchange.isEmpty() || exchange.run(ofExchange, out::println)) && good ? 0 : 2;
@@ -78,6 +84,17 @@ public final class ChaosCommand {
                 (int) number(given, "seconds", 60),
                 seed);
         return run(new Suite(groupCommands(), ticks, folder(given), out::println), chosen, out);
+    }
+
+    private static boolean fix(FixScenario scenario, Path folder, PrintStream out) {
+        Optional<String> impossible = CppSeller.impossible();
+        if (impossible.isPresent()) {
+            out.println(scenario.name() + ": SKIPPED: " + impossible.get());
+            return true;
+        }
+        List<String> faults = scenario.run(groupCommands(), folder, out::println);
+        out.println(scenario.name() + (faults.isEmpty() ? ": exact" : ": WRONG: " + String.join(", ", faults)));
+        return faults.isEmpty();
     }
 
     private static boolean isSelected(Map<String, String> given, String name) {
@@ -119,6 +136,9 @@ public final class ChaosCommand {
         USAGE.forEach(to::println);
         to.println(Scenario.all(0).stream()
                 .map(Scenario::name)
+                .collect(Collectors.joining(", ", "                  ", ",")));
+        to.println(FixScenario.all().stream()
+                .map(FixScenario::name)
                 .collect(Collectors.joining(", ", "                  ", ",")));
         to.println(ExchangeScenario.all().stream()
                 .map(ExchangeScenario::name)

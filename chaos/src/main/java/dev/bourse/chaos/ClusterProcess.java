@@ -113,7 +113,7 @@ final class ClusterProcess {
 
     /** The addresses that the process writes to its log. */
     private static final class Output {
-        private static final Pattern JOINED = Pattern.compile("joined the cluster .*; management at (http://\\S+)");
+        private static final Pattern MANAGEMENT = Pattern.compile("; management at (http://\\S+)");
         private static final Pattern PAGE = Pattern.compile("browsers are served at (http://[^/\\s]+)");
 
         private static final int LAST_LINES = 40;
@@ -131,7 +131,7 @@ final class ClusterProcess {
                 lastLines.removeFirst();
             }
             lastLines.addLast(line);
-            Matcher found = JOINED.matcher(line);
+            Matcher found = MANAGEMENT.matcher(line);
             if (found.find()) {
                 management = found.group(1);
             }

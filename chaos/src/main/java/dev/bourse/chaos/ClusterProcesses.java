@@ -130,8 +130,12 @@ final class ClusterProcesses implements AutoCloseable {
 
     /** The sum of a metric over all running processes. */
     long metric(String prefix) {
-        return names().stream()
-                .flatMap(name -> get(name).management().stream())
+        return names().stream().mapToLong(name -> metric(name, prefix)).sum();
+    }
+
+    /** A metric of one process, 0 if it does not answer. */
+    long metric(String name, String prefix) {
+        return get(name).management().stream()
                 .flatMap(address -> HttpProbe.get(address + "/metrics").stream())
                 .flatMap(String::lines)
                 .filter(line -> line.startsWith(prefix))

@@ -15,16 +15,7 @@ final class HttpProbe {
 
     /** The body of the response to a GET, empty if the request failed. */
     static Optional<String> get(String address) {
-        try {
-            HttpURLConnection connection = open(address);
-            try (InputStream in = connection.getInputStream()) {
-                return connection.getResponseCode() == HttpURLConnection.HTTP_OK
-                        ? Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8))
-                        : Optional.empty();
-            }
-        } catch (IOException none) {
-            return Optional.empty();
-        }
+        return call("GET", address, "", "", TIMEOUT_MILLIS);
     }
 
     /** The body of the response, whatever its status. */
@@ -40,18 +31,30 @@ final class HttpProbe {
         }
     }
 
-    /** Posts JSON with a token. Returns whether the response has status 200. */
+    /** Posts JSON with a token. Returns whether the request succeeded. */
     static boolean post(String address, String token, String json) {
+        return call("POST", address, token, json, TIMEOUT_MILLIS).isPresent();
+    }
+
+    /** The body of the response, empty if the request failed. The token and the JSON may be empty. */
+    static Optional<String> call(String method, String address, String token, String json, int timeoutMillis) {
         try {
             HttpURLConnection connection = open(address);
-            connection.setDoOutput(true);
-            connection.setRequestProperty("Authorization", "Bearer " + token);
-            connection.setRequestProperty("Content-Type", "application/json");
-            connection.getOutputStream().write(json.getBytes(StandardCharsets.UTF_8));
-            connection.getInputStream().close();
-            return connection.getResponseCode() == HttpURLConnection.HTTP_OK;
+            connection.setRequestMethod(method);
+            connection.setReadTimeout(timeoutMillis);
+            if (!token.isEmpty()) {
+                connection.setRequestProperty("Authorization", "Bearer " + token);
+            }
+            if (!json.isEmpty()) {
+                connection.setDoOutput(true);
+                connection.setRequestProperty("Content-Type", "application/json");
+                connection.getOutputStream().write(json.getBytes(StandardCharsets.UTF_8));
+            }
+            try (InputStream in = connection.getInputStream()) {
+                return Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            }
         } catch (IOException none) {
-            return false;
+            return Optional.empty();
         }
     }
 

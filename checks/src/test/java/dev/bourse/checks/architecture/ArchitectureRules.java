@@ -245,6 +245,8 @@ final class ArchitectureRules {
         if (group.equals("fix")) {
             // FIX is a further protocol of the gateway, with its users, rights and limits.
             allowed.add(root + ".gateway..");
+            // Its market data comes from the same model as that of the other APIs.
+            allowed.addAll(List.of(root + ".marketdata.market", root + ".marketdata.trade"));
         }
         if (CLIENTS.contains(group)) {
             allowed.addAll(exchange(EXCHANGE_CORE));

@@ -67,7 +67,8 @@ public final class FixGroup implements Group {
                 : Future.succeededFuture();
         return ready.compose(deployed -> onGateway(() -> {
                     GatewayParts parts = gateway.parts();
-                    FixAcceptor acceptor = new FixAcceptor(parts, options, services(parts), clock, telemetry);
+                    FixService market = new MarketService(parts, clock, telemetry);
+                    FixAcceptor acceptor = new FixAcceptor(parts, options, List.of(market), clock, telemetry);
                     stop = () -> onGateway(acceptor::stop);
                     return acceptor.listen();
                 }))
@@ -75,11 +76,6 @@ public final class FixGroup implements Group {
                     bound = Optional.of(options.address().withPort(port));
                     LOG.info("listening for FIX at {}", bound.get());
                 });
-    }
-
-    /** The handlers of messages that are not about orders. */
-    static List<FixService> services(GatewayParts parts) {
-        return List.of();
     }
 
     /** The port, 0 before the deployment. */

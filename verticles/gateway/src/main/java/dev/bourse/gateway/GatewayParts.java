@@ -1,6 +1,7 @@
 package dev.bourse.gateway;
 
 import dev.bourse.database.Database;
+import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.service.AccountAccess;
@@ -11,12 +12,14 @@ import io.vertx.core.Context;
  * The parts of a running gateway, with which another module offers a further protocol. Use them on its context.
  *
  * @param outputs opens further readers of the exchange's outputs, on any thread
+ * @param snapshots for further models, which share the folder
  */
 public record GatewayParts(
         Context context,
         ExchangeService exchange,
         Exchange commands,
         FollowedOutputs.Source outputs,
+        SnapshotOptions snapshots,
         AccountAccess accounts,
         Entrance entrance,
         Database database) {}

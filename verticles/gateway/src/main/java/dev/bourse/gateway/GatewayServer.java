@@ -1,6 +1,7 @@
 package dev.bourse.gateway;
 
 import dev.bourse.exchange.follow.ModelSnapshots;
+import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.binary.BinaryCalls;
@@ -155,8 +156,9 @@ public final class GatewayServer extends VerticleBase {
         Entrance entrance =
                 Entrance.of(vertx, options, management.signatures(), management.audit(service), clock, telemetry);
         AccountAccess accounts = new AccountAccess(management.users(), service);
+        SnapshotOptions files = options.model().snapshots();
         parts = new GatewayParts(
-                context, service, access.commands(), access.readers(), accounts, entrance, storage.database());
+                context, service, access.commands(), access.readers(), files, accounts, entrance, storage.database());
         follow(service);
         vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> management.sessions().expire(clock.millis()));
         return processes.servesApi()

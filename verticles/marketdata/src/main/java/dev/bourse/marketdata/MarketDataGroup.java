@@ -4,6 +4,7 @@ import dev.bourse.exchange.client.ExchangeAddress;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.marketdata.market.BookSnapshot;
 import dev.bourse.marketdata.market.MarketLimits;
 import dev.bourse.marketdata.market.MarketListener;
 import dev.bourse.marketdata.market.MarketModel;
@@ -30,7 +31,6 @@ import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
  */
 public final class MarketDataGroup extends ServiceGroup {
     private static final String NAME = "marketdata";
-    static final int MAX_DEPTH = 50;
     private static final int TRADE_BATCHES = 8_192;
 
     private final Source source;
@@ -93,7 +93,7 @@ public final class MarketDataGroup extends ServiceGroup {
         ModelSnapshots snapshots = new ModelSnapshots(
                 NAME, MarketModel.LAYOUT, options.journal().isPresent() ? SnapshotOptions.none() : history.snapshots());
         OneToOneConcurrentArrayQueue<TradeBatch> trades = new OneToOneConcurrentArrayQueue<>(TRADE_BATCHES);
-        LatestSnapshots latest = new LatestSnapshots(options.maxInstruments(), MAX_DEPTH, trades::offer);
+        LatestSnapshots latest = new LatestSnapshots(options.maxInstruments(), BookSnapshot.MAX_DEPTH, trades::offer);
         MarketLimits limits =
                 MarketLimits.DEFAULTS.withCalendar(history.calendar()).withLevels(history.levels());
         MarketReader.Sender sender;

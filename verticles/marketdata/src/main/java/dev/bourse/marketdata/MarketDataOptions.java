@@ -1,6 +1,7 @@
 package dev.bourse.marketdata;
 
 import dev.bourse.exchange.follow.SnapshotOptions;
+import dev.bourse.marketdata.market.BookSnapshot;
 import dev.bourse.marketdata.market.MarketLimits;
 import dev.bourse.marketdata.multicast.MulticastOptions;
 import dev.bourse.shared.calendar.TradingCalendar;
@@ -100,8 +101,7 @@ public record MarketDataOptions(
         return new History(
                 CalendarOptions.from(settings).calendar(),
                 SnapshotOptions.from(settings, "marketdata", snapshots),
-                settings.integer(
-                        "marketdata.past-levels", MarketLimits.DEFAULTS.levels(), 1, MarketDataGroup.MAX_DEPTH));
+                settings.integer("marketdata.past-levels", MarketLimits.DEFAULTS.levels(), 1, BookSnapshot.MAX_DEPTH));
     }
 
     private static ClientLimits clients(Settings settings) {

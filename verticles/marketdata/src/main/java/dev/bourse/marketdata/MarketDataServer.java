@@ -1,5 +1,6 @@
 package dev.bourse.marketdata;
 
+import dev.bourse.marketdata.market.BookSnapshot;
 import dev.bourse.marketdata.publish.LatestSnapshots;
 import dev.bourse.marketdata.publish.TradeBatch;
 import dev.bourse.marketdata.reader.MarketReader;
@@ -29,7 +30,6 @@ import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 
 /** Serves REST and WebSocket clients on one event loop, from immutable snapshots of the market. */
 final class MarketDataServer {
-    private static final int MAX_DEPTH = 50;
     private static final long CHECK_MILLIS = 500;
     /** Addresses whose request rates are tracked. */
     private static final int MAX_ADDRESSES = 10_000;
@@ -70,7 +70,7 @@ final class MarketDataServer {
                 options.access().depthKeys(),
                 sessionReader,
                 clock,
-                MAX_DEPTH,
+                BookSnapshot.MAX_DEPTH,
                 options.access().openDepth());
         MarketDataOptions.ClientLimits clients = options.clients();
         sessions = new ClientSessions(clock.nanos());

@@ -15,6 +15,9 @@ public record BookSnapshot(long number, long time, long[] bids, long[] asks) {
     /** Numbers for each level. */
     public static final int LEVEL = 3;
 
+    /** Levels on each side that an entitled client may read, in any API. */
+    public static final int MAX_DEPTH = 50;
+
     /** Copies the best levels of a book. */
     public static BookSnapshot of(MarketBook book, int levels, long number, long time) {
         return new BookSnapshot(number, time, side(book, true, levels), side(book, false, levels));

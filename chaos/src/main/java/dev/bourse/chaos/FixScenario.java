@@ -1,0 +1,78 @@
+package dev.bourse.chaos;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.agrona.IoUtil;
+import quickfix.ConfigError;
+
+/**
+ * Faults while two foreign FIX clients trade with each other.
+ *
+ * @param nodes nodes of the exchange
+ * @param acceptors FIX processes
+ */
+record FixScenario(String name, int nodes, int acceptors, Consumer<FixRun> script) {
+    static List<FixScenario> all() {
+        return List.of(restart(), failover());
+    }
+
+    /** One process of each kind, which restarts after its kill. */
+    static FixScenario restart() {
+        return new FixScenario("fix-restart", 1, 1, run -> {
+            run.tradeThrough("SIGKILL of the FIX process", () -> run.killAndRestart("fix-0"));
+            run.tradeThrough("SIGKILL of the leader", () -> run.killAndRestart(run.leader()));
+            run.tradeThrough("SIGKILL of PostgreSQL", () -> run.withoutDatabase(() -> {}));
+        });
+    }
+
+    /** The sessions move between two FIX processes, and the exchange elects other leaders. */
+    private static FixScenario failover() {
+        return new FixScenario("fix-failover", 3, 2, run -> {
+            run.tradeThrough("SIGKILL of the first FIX process", () -> run.kill("fix-0"));
+            run.restart("fix-0");
+            run.tradeThrough("SIGKILL of the second FIX process", () -> run.kill("fix-1"));
+            run.restart("fix-1");
+            String leader = run.leader();
+            run.tradeThrough("SIGKILL of the leader", () -> run.kill(leader));
+            run.restart(leader);
+            run.tradeThrough("SIGKILL of PostgreSQL", () -> run.withoutDatabase(() -> {}));
+            String successor = run.leader();
+            run.tradeThrough(
+                    "SIGKILL of PostgreSQL, the leader and a FIX process",
+                    () -> run.withoutDatabase(() -> {
+                        run.kill(successor);
+                        run.kill("fix-0");
+                    }));
+        });
+    }
+
+    /** Runs the scenario, and returns the faults in its result. */
+    List<String> run(GroupCommands commands, Path folder, Consumer<String> log) {
+        Path logs = folder.resolve(name).toAbsolutePath();
+        log.accept(name + ": starting, logs in " + logs);
+        IoUtil.delete(logs.toFile(), true);
+        try (FixProcesses processes = new FixProcesses(commands, Files.createDirectories(logs), nodes, acceptors)) {
+            Path program = CppSeller.build(logs);
+            FixMarket market = processes.start();
+            FixMarket.Login buyerLogin = market.trader("buyer");
+            FixMarket.Login sellerLogin = market.trader("seller");
+            try (BanzaiBuyer buyer = new BanzaiBuyer(buyerLogin, processes.ports(), logs);
+                    CppSeller seller = new CppSeller(program, sellerLogin, processes.ports(), logs)) {
+                FixRun run = new FixRun(processes, List.of(buyer, seller), line -> log.accept(name + ": " + line));
+                run.tradeThrough("the logons", () -> {});
+                script.accept(run);
+                run.require("Banzai shows each execution once", () -> buyer.shownExecutions() == run.shares());
+                run.require(
+                        "the balances agree with the reports",
+                        () -> market.hasGained(buyerLogin, run.shares())
+                                && market.hasGained(sellerLogin, -run.shares()));
+                return run.faults();
+            }
+        } catch (IOException | ConfigError | RuntimeException failed) {
+            return List.of(failed.toString());
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package dev.bourse.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.bourse.shared.process.GroupJars;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code ./bourse chaos --only=fix-restart} as a test. */
+class FixFailureIT {
+    private static final int HEAP_MEGABYTES = 384;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    @Timeout(600)
+    void banzaiAndACppClientGetEachReportOnceThroughAKillOfEveryProcess() {
+        assumeTrue(GroupJars.find("fix").isPresent(), "the jar of fix is missing: run this test by verify");
+        CppSeller.impossible().ifPresent(Assumptions::abort);
+        List<String> log = new ArrayList<>();
+
+        List<String> faults = FixScenario.restart().run(GroupCommands.of(HEAP_MEGABYTES), folder, log::add);
+
+        assertThat(faults).as(String.join("\n", log)).isEmpty();
+    }
+}

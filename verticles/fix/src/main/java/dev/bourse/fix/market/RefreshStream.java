@@ -1,0 +1,137 @@
+package dev.bourse.fix.market;
+
+import dev.bourse.marketdata.market.BookSnapshot;
+import dev.bourse.marketdata.market.InstrumentMarket;
+import dev.bourse.marketdata.market.LevelChanges;
+import dev.bourse.marketdata.market.MarketModel;
+import dev.bourse.marketdata.trade.DayStatistics;
+import dev.bourse.marketdata.trade.DayStatistics.Day;
+import dev.bourse.marketdata.trade.TradeRing;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import quickfix.Message;
+import quickfix.field.MDEntryType;
+import quickfix.field.MDUpdateAction;
+
+/**
+ * The book, the trades and the statistics of one instrument: a snapshot, and then the differences to the last message.
+ */
+final class RefreshStream implements MarketStream {
+    private static final int MAX_TRADES_IN_MESSAGE = 200;
+    private static final BookSnapshot NO_BOOK = new BookSnapshot(0, 0, new long[0], new long[0]);
+    private static final Day NO_DAY = new DayStatistics().copy();
+
+    private final BookRequest request;
+    private final int instrumentId;
+    private @Nullable InstrumentMarket source;
+    private BookSnapshot sentBook = NO_BOOK;
+    private Day sentDay = NO_DAY;
+    private long nextTrade;
+
+    RefreshStream(BookRequest request, int instrumentId) {
+        this.request = request;
+        this.instrumentId = instrumentId;
+    }
+
+    @Override
+    public Optional<Message> next(MarketModel market) {
+        InstrumentMarket instrument = Objects.requireNonNull(market.instrument(instrumentId));
+        if (!instrument.equals(source)) {
+            RefreshMessage snapshot = snapshot(market, instrument);
+            if (source != null) {
+                // The model has started again, because its next outputs were purged.
+                snapshot.markMissedTrades();
+            }
+            source = instrument;
+            return Optional.of(snapshot.message());
+        }
+        if (instrument.number() == sentBook.number()
+                && nextTrade == instrument.trades().count()) {
+            return Optional.empty();
+        }
+        RefreshMessage changes = advance(market, instrument, true);
+        if (changes.isEmpty()) {
+            // Even an empty message would reveal a change of a hidden quantity.
+            return Optional.empty();
+        }
+        return Optional.of((request.incremental() ? changes : snapshot(market, instrument)).message());
+    }
+
+    private RefreshMessage snapshot(MarketModel market, InstrumentMarket instrument) {
+        sentBook = NO_BOOK;
+        sentDay = NO_DAY;
+        nextTrade = Math.max(0, instrument.trades().count() - 1);
+        return advance(market, instrument, false);
+    }
+
+    private RefreshMessage advance(MarketModel market, InstrumentMarket instrument, boolean incremental) {
+        RefreshMessage message = new RefreshMessage(request.id(), instrument.definition(), incremental);
+        BookSnapshot book = BookSnapshot.of(instrument.book(), request.depth(), instrument.number(), instrument.time());
+        addLevels(message, MDEntryType.BID, sentBook.bids(), book.bids());
+        addLevels(message, MDEntryType.OFFER, sentBook.asks(), book.asks());
+        sentBook = book;
+        addTrades(message, instrument.trades());
+        Day day = instrument.day().copy();
+        // A model that lacks early outputs has complete statistics only after the end of a day.
+        if (market.since() == 0 || day.previousClose() != 0) {
+            for (char type : request.types()) {
+                message.statistic(type, statistic(sentDay, type), statistic(day, type));
+            }
+            sentDay = day;
+        }
+        return message;
+    }
+
+    /** Deletions come first, so that the client's book is never deeper than requested. */
+    private void addLevels(RefreshMessage message, char type, long[] before, long[] now) {
+        if (!request.wants(type)) {
+            return;
+        }
+        boolean buy = type == MDEntryType.BID;
+        LevelChanges.visit(before, now, buy, (price, size, orders) -> {
+            if (orders == 0) {
+                message.level(MDUpdateAction.DELETE, type, price, size, orders);
+            }
+        });
+        LevelChanges.visit(before, now, buy, (price, size, orders) -> {
+            if (orders > 0) {
+                message.level(
+                        has(before, price) ? MDUpdateAction.CHANGE : MDUpdateAction.NEW, type, price, size, orders);
+            }
+        });
+    }
+
+    private void addTrades(RefreshMessage message, TradeRing trades) {
+        if (!request.wants(MDEntryType.TRADE)) {
+            nextTrade = trades.count();
+        } else if (nextTrade < trades.oldest()) {
+            message.markMissedTrades();
+            nextTrade = trades.oldest();
+        }
+        long end = Math.min(trades.count(), nextTrade + MAX_TRADES_IN_MESSAGE);
+        while (nextTrade < end) {
+            message.trade(trades.get(nextTrade++));
+        }
+    }
+
+    private static long statistic(Day day, char type) {
+        return switch (type) {
+            case MDEntryType.OPENING_PRICE -> day.open();
+            case MDEntryType.CLOSING_PRICE -> day.previousClose();
+            case MDEntryType.TRADING_SESSION_HIGH_PRICE -> day.high();
+            case MDEntryType.TRADING_SESSION_LOW_PRICE -> day.low();
+            case MDEntryType.TRADE_VOLUME -> day.volume();
+            default -> 0;
+        };
+    }
+
+    private static boolean has(long[] levels, long price) {
+        for (int at = 0; at < levels.length; at += BookSnapshot.LEVEL) {
+            if (levels[at] == price) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

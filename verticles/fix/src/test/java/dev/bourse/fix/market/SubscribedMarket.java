@@ -1,0 +1,133 @@
+package dev.bourse.fix.market;
+
+import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.exchange.protocol.OrderType;
+import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.exchange.protocol.PlaceOrderEncoder;
+import dev.bourse.exchange.protocol.SelfTradePrevention;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.marketdata.market.MarketLimits;
+import dev.bourse.marketdata.market.MarketListener;
+import dev.bourse.marketdata.market.MarketModel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.agrona.concurrent.UnsafeBuffer;
+import quickfix.ConfigError;
+import quickfix.DataDictionary;
+import quickfix.InvalidMessage;
+import quickfix.Message;
+
+/** A core with the instruments S1 and S2 in cents and whole shares, and one client. The model keeps four trades. */
+final class SubscribedMarket implements MarketSubscriber {
+    private static final DataDictionary DICTIONARY = dictionary();
+
+    private final ExchangeCore core = new ExchangeCore(64);
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
+    private final CommandWriter writer = new CommandWriter(buffer);
+    private final MarketModel model = new MarketModel(
+            new MarketLimits(Map.of(), 4, 1, 1, MarketLimits.DEFAULTS.calendar()), new MarketListener() {});
+    private final MarketSubscriptions subscriptions = new MarketSubscriptions(this);
+    private final List<String> unread = new ArrayList<>();
+    private int room;
+    private long clientOrderId;
+
+    SubscribedMarket() {
+        apply(writer.market().addAsset(1, 1, 2, "USD"));
+        apply(writer.market().addAsset(1, 2, 0, "ACME"));
+        for (int id = 1; id <= 2; id++) {
+            list(id);
+            phase(id, Phase.CONTINUOUS);
+            apply(writer.openAccount(1, id));
+            apply(writer.changeKyc(1, id, Kyc.VERIFIED));
+            apply(writer.deposit(1, id, 1, 1_000_000_000, 1));
+            apply(writer.deposit(1, id, 2, 1_000_000, 2));
+        }
+    }
+
+    void list(int instrument) {
+        apply(writer.market().addInstrument(1, instrument, 2, 1, 0, 0, 1, 1, "S" + instrument));
+    }
+
+    void phase(int instrument, Phase phase) {
+        apply(writer.market().changePhase(1, instrument, phase));
+    }
+
+    void endDay() {
+        apply(writer.market().endDay(1));
+    }
+
+    void place(Side side, long quantity, long price) {
+        place(side, quantity, price, PlaceOrderEncoder.displayQuantityNullValue());
+    }
+
+    void place(Side side, long quantity, long price, long displayed) {
+        writer.place(1, side == Side.BUY ? 1 : 2, 1, ++clientOrderId)
+                .side(side)
+                .orderType(OrderType.LIMIT)
+                .timeInForce(TimeInForce.GTC)
+                .selfTradePrevention(SelfTradePrevention.NONE)
+                .price(price)
+                .quantity(quantity)
+                .displayQuantity(displayed);
+        apply(CommandWriter.PLACE);
+    }
+
+    void reduceLastBid(long quantity) {
+        writer.replace(1, 1, String.valueOf(clientOrderId)).quantity(quantity);
+        apply(CommandWriter.REPLACE);
+    }
+
+    /** Sends a request, and reads all messages. */
+    List<String> request(String fields) {
+        try {
+            String text = ("8=FIX.4.4|9=0|" + fields + "|10=000|").replace('|', '\u0001');
+            subscriptions.request(new Message(text, DICTIONARY, false), model);
+        } catch (InvalidMessage invalid) {
+            throw new AssertionError(invalid);
+        }
+        return read();
+    }
+
+    List<String> read() {
+        return read(Integer.MAX_VALUE);
+    }
+
+    List<String> read(int messages) {
+        room = messages;
+        subscriptions.publish(model);
+        List<String> read = List.copyOf(unread);
+        unread.clear();
+        return read;
+    }
+
+    @Override
+    public boolean isFix50() {
+        return false;
+    }
+
+    @Override
+    public boolean isFull() {
+        return unread.size() >= room;
+    }
+
+    @Override
+    public void send(Message message) {
+        unread.add(message.toString().replace('\u0001', '|').replaceAll("^9=\\d+\\||\\|10=\\d+\\|$", ""));
+    }
+
+    private void apply(int length) {
+        core.apply(buffer, 0, length, 1_705_312_800_000_000L, model::onOutput);
+    }
+
+    private static DataDictionary dictionary() {
+        try {
+            return new DataDictionary("FIX44.xml");
+        } catch (ConfigError missing) {
+            throw new AssertionError(missing);
+        }
+    }
+}
