@@ -30,19 +30,20 @@
           <execution>
             <id>codecs</id>
             <phase>generate-sources</phase>
-            <goals><goal>java</goal></goals>
+            <!-- In its own JVM: the tool reads system properties, and the core runs it at the same time. -->
+            <goals><goal>exec</goal></goals>
             <configuration>
-              <mainClass>uk.co.real_logic.sbe.SbeTool</mainClass>
-              <includeProjectDependencies>false</includeProjectDependencies>
+              <executable>${java.home}/bin/java</executable>
               <includePluginDependencies>true</includePluginDependencies>
               <sourceRoot>${project.build.directory}/generated-sources/sbe</sourceRoot>
-              <systemProperties>
-                <systemProperty><key>sbe.output.dir</key><value>${project.build.directory}/generated-sources/sbe</value></systemProperty>
-                <systemProperty><key>sbe.target.language</key><value>java</value></systemProperty>
-                <systemProperty><key>sbe.validation.stop.on.error</key><value>true</value></systemProperty>
-                <systemProperty><key>sbe.validation.warnings.fatal</key><value>true</value></systemProperty>
-              </systemProperties>
               <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-Dsbe.output.dir=${project.build.directory}/generated-sources/sbe</argument>
+                <argument>-Dsbe.validation.stop.on.error=true</argument>
+                <argument>-Dsbe.validation.warnings.fatal=true</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>uk.co.real_logic.sbe.SbeTool</argument>
                 <argument>${project.basedir}/src/main/resources/protocol/binary.xml</argument>
               </arguments>
             </configuration>
