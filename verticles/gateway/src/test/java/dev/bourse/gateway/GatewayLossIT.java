@@ -8,6 +8,7 @@ import dev.bourse.gateway.TestGateway.Answer;
 import dev.bourse.shared.cluster.Eventually;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +91,10 @@ class GatewayLossIT {
     private static void assertAlgorithmContinuesExactly(TestGateway gateway, String ann, String bob) {
         Supplier<JsonObject> parent =
                 () -> gateway.call("GET", "/v1/routing/orders/1", ann, null).json();
-        Eventually.equal(true, () -> parent.get().getInteger("decisions", 0) > 2);
+        Eventually.equal(
+                true,
+                () -> new BigDecimal(parent.get().getString("filledQuantity", "0")).compareTo(new BigDecimal("0.2"))
+                        > 0);
         Eventually.equal(
                 false,
                 () -> gateway.call("DELETE", "/v1/routing/orders/1", ann, null)
