@@ -22,7 +22,8 @@ import java.util.Optional;
  * @param upstreams {@code web.gateway}, {@code web.marketdata}, {@code web.analytics}, {@code web.history}: addresses
  *     of the groups to which API calls are forwarded, such as {@code http://127.0.0.1:8090}
  * @param proxies {@code http.trusted-proxies}: proxies whose {@code X-Forwarded-For} header counts
- * @param sockets {@code web.max-sockets}, {@code web.max-messages}, {@code web.max-charts}: limits for browsers
+ * @param sockets {@code web.max-sockets}, {@code web.max-connections-of-address}, {@code web.max-messages},
+ *     {@code web.max-charts}: limits for browsers
  * @param intervals shortest times between two updates
  * @param clientTimeout {@code web.silence}: time after which a browser that does not acknowledge a frame is
  *     disconnected
@@ -61,6 +62,7 @@ public record WebOptions(
                 TrustedProxies.from(settings),
                 new Bridge.Limits(
                         settings.integer("web.max-sockets", 5_000, 1, 100_000),
+                        settings.integer("web.max-connections-of-address", 1_000, 1, 1_000_000),
                         settings.integer("web.max-messages", 50, 10, 10_000),
                         settings.integer("web.max-charts", 1_000, 1, 100_000)),
                 new Intervals(

@@ -23,6 +23,7 @@ import dev.bourse.web.proxy.Upstream;
 import dev.bourse.web.proxy.Upstreams;
 import dev.bourse.web.rest.AnalysisApi;
 import dev.bourse.web.rest.CandleLookup;
+import dev.bourse.web.site.AddressLimit;
 import dev.bourse.web.site.SecurityHandler;
 import dev.bourse.web.site.StaticFileHandler;
 import dev.bourse.web.stream.AnalysisStream;
@@ -69,6 +70,7 @@ public final class WebServer extends VerticleBase {
     private final ChatService.Options chatOptions;
     private final BrowserClients clients;
     private final AnalysisStream stream;
+    private final AddressLimit addressLimit;
     private volatile int port;
 
     /**
@@ -102,6 +104,8 @@ public final class WebServer extends VerticleBase {
                 options.clientTimeout().toMillis(),
                 STALE_MILLIS);
         this.clients = new BrowserClients(market, signals, sortedRowsCache, charts, timing);
+        this.addressLimit =
+                new AddressLimit(options.sockets().connectionsOfAddress(), options.proxies(), node.telemetry());
         this.stream = new AnalysisStream(
                 market,
                 signals,
@@ -168,6 +172,7 @@ public final class WebServer extends VerticleBase {
     private Router router(StaticFileHandler site, Router api, Bridge bridge) {
         Router router = Router.router(vertx);
         router.route().handler(new SecurityHandler(options.allowedHosts()));
+        router.route().handler(addressLimit::forwarded);
         router.get("/config.json").handler(this::sendConfiguration);
         router.get("/eventbus/websocket").handler(context -> bridge.upgrade(context.request()));
         router.post("/eventbus/*").handler(BodyHandler.create(false).setBodyLimit(MAX_MESSAGE_BYTES));
@@ -176,7 +181,7 @@ public final class WebServer extends VerticleBase {
                 .addDisabledTransport(Transport.HTML_FILE.toString())
                 .addDisabledTransport(Transport.JSON_P.toString());
         router.route("/eventbus/*")
-                .subRouter(SockJSHandler.create(vertx, sockJs).socketHandler(bridge::accept));
+                .subRouter(SockJSHandler.create(vertx, sockJs).socketHandler(addressLimit.sessions(bridge::accept)));
         router.route().subRouter(api);
         router.route(AnalysisApi.PREFIX + "/*").handler(context -> context.fail(404));
         new ApiProxy(vertx, upstreams, options.proxies(), options.sockets().sockets()).mount(router);
@@ -212,11 +217,16 @@ public final class WebServer extends VerticleBase {
 
     private Future<HttpServer> listen(Router router) {
         HttpServerOptions http = HttpListener.bounded(options.address())
+                // Otherwise a connection is not reported, and not counted, before its first request.
+                .setHttp2ClearTextEnabled(false)
                 .setMaxWebSocketMessageSize(MAX_MESSAGE_BYTES)
                 .setMaxWebSocketFrameSize(MAX_FRAME_BYTES)
                 .setPerMessageWebSocketCompressionSupported(false)
                 .setPerFrameWebSocketCompressionSupported(false);
-        return new HttpListener(vertx, "web", http).start(router).onSuccess(server -> port = server.actualPort());
+        return new HttpListener(vertx, "web", http)
+                .connections(addressLimit::connected)
+                .start(router)
+                .onSuccess(server -> port = server.actualPort());
     }
 
     private void update() {

@@ -10,6 +10,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.handler.sockjs.SockJSSocket;
+import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -41,15 +42,17 @@ public final class Bridge {
     private final WebMetrics metrics;
     private final Set<String> addresses = new HashSet<>();
     private final AtomicInteger open = new AtomicInteger();
+    private final ByteBuffer scratch = ByteBuffer.allocateDirect(64 * 1024);
 
     /**
      * The limits for browsers.
      *
      * @param sockets open sockets, a further one is closed immediately
+     * @param connectionsOfAddress open connections of one address
      * @param messages messages a second of one socket, with bursts of twice as many
      * @param charts different charts of all sockets
      */
-    public record Limits(int sockets, int messages, int charts) {}
+    public record Limits(int sockets, int connectionsOfAddress, int messages, int charts) {}
 
     public Bridge(BrowserClients clients, Limits limits, Clock clock, Telemetry telemetry) {
         this.clients = clients;
@@ -75,7 +78,7 @@ public final class Bridge {
     }
 
     private void accept(ServerWebSocket socket, HttpConnection connection) {
-        connect(new WebSocketTransport(socket, connection)).ifPresent(browser -> {
+        connect(new WebSocketTransport(socket, connection, scratch)).ifPresent(browser -> {
             socket.textMessageHandler(browser::receive);
             socket.binaryMessageHandler(data -> browser.receive(data.toString()));
             socket.exceptionHandler(browser::failed);

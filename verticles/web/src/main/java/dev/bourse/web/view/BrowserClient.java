@@ -29,8 +29,8 @@ public final class BrowserClient {
     long rowsVersion;
     long summaryVersion;
     long signalNumber;
-    /** True until the first frame with signals, which fills the page's list of signals. */
-    boolean signalsBegin;
+    /** The number of signals that the next frame may have, besides those of the client's charts. */
+    int signalAllowance;
 
     BrowserClient(FrameSink sink, long nowMillis) {
         this.sink = sink;

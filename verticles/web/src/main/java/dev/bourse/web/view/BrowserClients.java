@@ -25,6 +25,9 @@ public final class BrowserClients {
     /** Number of signals in the first frame after a client started to display them. */
     private static final int FIRST_SIGNALS = FrameWriter.MAX_SIGNALS;
 
+    /** Signals for a client's list in each frame interval, on average. A faster list cannot be read. */
+    private static final int SIGNALS_PER_FRAME = 3;
+
     /** The cost of a sort or a chart that no other client has. */
     private static final long COST_MILLIS = 100;
 
@@ -93,7 +96,7 @@ public final class BrowserClients {
         PageView before = client.view;
         if (before == null || !before.signals()) {
             client.signalNumber = Math.max(signals.oldest(), signals.next() - FIRST_SIGNALS);
-            client.signalsBegin = true;
+            client.signalAllowance = FIRST_SIGNALS;
         }
         if (before == null || !before.summary()) {
             client.summaryVersion = -1;
@@ -140,6 +143,7 @@ public final class BrowserClients {
 
     private void serve(BrowserClient client, long nowMillis) {
         client.debtMillis = Math.max(0, client.debtMillis - timing.frame());
+        client.signalAllowance = Math.min(FrameWriter.MAX_SIGNALS, client.signalAllowance + SIGNALS_PER_FRAME);
         if (client.waitingView != null) {
             view(client, client.waitingView, nowMillis);
         }

@@ -9,10 +9,8 @@ import dev.bourse.web.view.BrowserClient.ShownChart;
  * versions that the client has received. Used by one thread.
  */
 final class FrameWriter {
-    /** Maximum number of signals in a frame. */
+    /** Maximum number of signals in a frame for the client's list, and again for its charts. */
     static final int MAX_SIGNALS = 50;
-    /** Maximum number of signals of instruments without a chart. */
-    static final int MAX_OTHER_SIGNALS = 12;
 
     /** Charts wait for the next frame if a frame has this size. */
     private static final int FULL_BYTES = 64 * 1024;
@@ -154,8 +152,8 @@ final class FrameWriter {
             return;
         }
         long oldest = Math.max(client.signalNumber, signals.oldest());
-        long newest = Math.max(oldest, next - (client.signalsBegin ? MAX_SIGNALS : MAX_OTHER_SIGNALS));
-        long count = next - newest;
+        long newest = Math.max(oldest, next - client.signalAllowance);
+        int count = 0;
         out.field("signals").begin('[');
         long charted = client.findCharted(signals, oldest, newest);
         for (; charted < newest && count < MAX_SIGNALS; count++) {
@@ -166,12 +164,12 @@ final class FrameWriter {
             out.encoded(parts.signal(number));
         }
         out.end(']');
-        long skipped = next - client.signalNumber - count;
+        long skipped = newest - client.signalNumber - count;
         if (skipped > 0) {
             out.field("signalsSkipped").number(skipped);
         }
         client.signalNumber = next;
-        client.signalsBegin = false;
+        client.signalAllowance -= (int) (next - newest);
     }
 
     /** Begins a list with its first item, so that frames have no empty lists. */

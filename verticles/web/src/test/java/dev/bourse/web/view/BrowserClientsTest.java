@@ -12,6 +12,7 @@ import dev.bourse.web.market.InstrumentTable;
 import dev.bourse.web.view.FrameSink.Reason;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -305,9 +306,11 @@ class BrowserClientsTest extends ClientsFixture {
     }
 
     @Test
-    void laterFramesContainAllSignalsOfTheChartAndTwelveOthers() {
+    void afterABurstAFrameHasAllSignalsOfTheChartAndThreeOthers() {
         BrowserClient client = connect(charts(true, CHART));
-        updates.signals(List.of(StateBatches.signal(7, 1, "INSIDE")));
+        updates.signals(IntStream.range(10, 60)
+                .mapToObj(id -> StateBatches.signal(id, 1, "INSIDE"))
+                .toList());
         tickAt(100);
         sink(client).take();
         List<Signal> many = new ArrayList<>();
@@ -324,9 +327,9 @@ class BrowserClientsTest extends ClientsFixture {
                 .asString()
                 .contains(
                         "\"signals\":[{\"sequence\":1,\"time\":1000,",
-                        "},{\"sequence\":89,",
+                        "},{\"sequence\":98,",
                         "{\"sequence\":100,",
-                        "\"signalsSkipped\":87}");
+                        "\"signalsSkipped\":96}");
     }
 
     @Test
