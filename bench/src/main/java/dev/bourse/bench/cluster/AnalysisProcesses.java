@@ -50,10 +50,11 @@ final class AnalysisProcesses implements AutoCloseable {
     static AnalysisProcesses startForBrowsers(List<String> web, long rate, int instruments) {
         AnalysisProcesses processes = new AnalysisProcesses("1g");
         try {
-            processes.start("web", WebApplication.class, web);
             List<String> settings = new ArrayList<>(List.of("--cluster.join=true", "--log.file=logs/bench.log"));
             settings.addAll(ticks(rate, instruments));
             processes.start("state", BeforeWeb.class, settings);
+            // As in k8s/base/web.yaml, web stores no data of the other groups.
+            processes.start("web", WebApplication.class, web, "-Dhz.lite-member.enabled=true");
             return processes;
         } catch (IllegalStateException notStarted) {
             processes.close();
@@ -84,13 +85,15 @@ final class AnalysisProcesses implements AutoCloseable {
                 "--data.generator.history=0s");
     }
 
-    private void start(String name, Class<?> application, List<String> own) {
+    private void start(String name, Class<?> application, List<String> own, String... properties) {
+        List<String> flags = new ArrayList<>(List.of(properties));
+        flags.add("-Xmx" + heap);
         List<String> settings = new ArrayList<>(List.of(
                 "--cluster.name=bench-" + port,
                 "--cluster.port=" + port,
                 "--cluster.members=127.0.0.1:" + port + ",127.0.0.1:" + (port + 1)));
         settings.addAll(own);
-        groups.add(GroupJvm.start(name, application, heap, settings));
+        groups.add(GroupJvm.start(name, application, flags, settings));
     }
 
     List<GroupJvm> groups() {

@@ -27,11 +27,11 @@ final class GroupJvm implements AutoCloseable {
     }
 
     /** Starts the process and waits until it is alive. It can become ready only when the other groups run. */
-    static GroupJvm start(String name, Class<?> application, String heap, List<String> settings) {
+    static GroupJvm start(String name, Class<?> application, List<String> flags, List<String> settings) {
         int port = FreePorts.tcp();
         List<Object> arguments = new ArrayList<>(settings);
         arguments.add("--management.port=" + port);
-        ChildJvm child = ChildJvm.start(heap, application, arguments.toArray());
+        ChildJvm child = ChildJvm.start(flags, application, arguments.toArray());
         child.discardOutput();
         GroupJvm group = new GroupJvm(name, child, port);
         long deadline = System.nanoTime() + TIMEOUT_NANOS;
