@@ -119,8 +119,12 @@ export class CandleChart {
     this.drawnBars = content.data.bars.length;
   }
 
+  showsLast(price: string): boolean {
+    return Number(price) === this.last.options().price;
+  }
+
   showLast(price: string): void {
-    if (Number(price) !== this.last.options().price) {
+    if (!this.showsLast(price)) {
       this.last.applyOptions({ price: Number(price) });
     }
   }

@@ -5,7 +5,7 @@ import { editAlert } from '../alerts/alert-dialog.ts';
 import type { BarChange } from '../frame/bars.ts';
 import type { SignalPart } from '../frame/wire.ts';
 import { iconButton } from '../kit/controls.ts';
-import { closeOn, onNextFrame } from '../kit/schedule.ts';
+import { closeOn, inTurn, onNextFrame, reserveTurn } from '../kit/schedule.ts';
 import { palette } from '../kit/theme.ts';
 import { during, type Value } from '../kit/value.ts';
 import { markets } from '../market/markets.ts';
@@ -50,6 +50,13 @@ class ChartPanel {
   private signals: readonly SignalPart[] = [];
 
   private readonly refresh = onNextFrame(() => this.render());
+  /** Indexes of the bars that have changed since the last drawing. */
+  private readonly changedBars = new Set<number>();
+  private readonly update = inTurn(() => {
+    if (this.content?.data.bars.length && !this.panel.closed.aborted) {
+      this.draw(this.content, { kind: 'some', indexes: [...this.changedBars].sort((left, right) => left - right) });
+    }
+  });
   private readonly choose: Choose = (change) => {
     this.choices.set({ ...this.choices.value, ...change });
     if (change.period !== undefined && addressed === this.panel) {
@@ -84,16 +91,18 @@ class ChartPanel {
     const stop = markets.watch(symbol, (market) => {
       this.chart.tick =
         market.isListed && market.state !== 'loading' ? decimalText(market.tick, market.scale.price) : undefined;
-
-      this.chart.showLast(this.last());
+      if (!this.chart.showsLast(this.last())) {
+        this.update();
+      }
       this.showStatus();
     });
     closeOn(until, stop);
   }
 
   private load(choices: Choices, until: AbortSignal): void {
-    const content = watchContent(this.symbol, choices, (change) => this.draw(content, change), until);
+    const content = watchContent(this.symbol, choices, (change) => this.take(content, change), until);
     this.content = content;
+    this.changedBars.clear();
     this.refresh();
   }
 
@@ -108,9 +117,20 @@ class ChartPanel {
     }
   }
 
+  private take(content: Content, change: BarChange): void {
+    if (change.kind === 'all') {
+      this.draw(content, change);
+    } else {
+      change.indexes.forEach((index) => this.changedBars.add(index));
+      this.update();
+    }
+  }
+
   private draw(content: Content, change: BarChange): void {
     const { data, period } = content;
     const title = `${this.symbol}, candles of ${period}`;
+    this.changedBars.clear();
+    reserveTurn();
     this.chart.draw(content, change);
     this.chart.showLast(this.last());
     if (this.drawn !== title && data.bars.length > 0) {
@@ -121,7 +141,7 @@ class ChartPanel {
       this.chart.element.ariaLabel = `${title}, ${data.bars.length} bars`;
       this.mark();
     }
-    this.refresh();
+    this.render();
   }
 
   private mark(): void {

@@ -4,7 +4,7 @@ import { decimalsOf, formatDecimal, formatPercent, roundDecimal, wayOf, withoutP
 import { formatMinute } from '../format/time.ts';
 import { directionOf, humanise, sign } from '../format/word.ts';
 import { make } from '../kit/dom.ts';
-import { closeOn, onNextFrame, poll } from '../kit/schedule.ts';
+import { closeOn, inTurn, poll } from '../kit/schedule.ts';
 import { markets } from '../market/markets.ts';
 import { decimalText } from '../market/scaled.ts';
 import { fetchState, type InstrumentState } from '../rest.ts';
@@ -25,10 +25,11 @@ export function mount(panel: Panel): void {
   panel.root.append(head, body);
   panel.whileShowing((symbol, until) => {
     let state: InstrumentState = { symbol };
-    const showHead = onNextFrame(() => until.aborted || render(headline(state), head));
+    const showHead = inTurn(() => until.aborted || render(headline(state), head));
+    const showBody = inTurn(() => until.aborted || render(sections(state), body));
     const load = async (): Promise<void> => {
       state = await fetchState(symbol, until);
-      render(sections(state), body);
+      showBody();
       showHead();
       panel.status('ready');
     };

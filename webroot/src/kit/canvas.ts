@@ -1,4 +1,4 @@
-import { closeOn, onNextFrame } from './schedule.ts';
+import { closeOn, inTurn } from './schedule.ts';
 import { palette, type Palette } from './theme.ts';
 
 export type Draw = (context: CanvasRenderingContext2D, width: number, height: number, colours: Palette) => void;
@@ -10,8 +10,8 @@ export class Surface {
   width = 0;
   height = 0;
 
-  /** Clears and draws in the next animation frame. */
-  readonly invalidate = onNextFrame(() => this.paint());
+  /** Clears and draws in a coming animation frame. */
+  readonly invalidate = inTurn(() => this.paint());
 
   constructor(
     label: string,

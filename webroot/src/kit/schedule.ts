@@ -1,3 +1,29 @@
+import { Turns } from './turns.ts';
+
+const turns = new Turns();
+const planTurn = onNextFrame(() => {
+  // As tasks of their own, they do not fail together.
+  turns.take(performance.now()).forEach((work) => queueMicrotask(work));
+  if (!turns.isEmpty) {
+    planTurn();
+  }
+});
+
+/** Like `onNextFrame`, for work that takes milliseconds. It waits for a frame of its own, unless it answers the user. */
+export function inTurn(work: () => void): () => void {
+  return () => {
+    const { event } = globalThis;
+    turns.add(work, performance.now(), event?.target instanceof Element && event.type !== 'scroll');
+    planTurn();
+  };
+}
+
+/** Keeps the next frame free for a library that draws by itself. */
+export function reserveTurn(): void {
+  turns.reserve();
+  planTurn();
+}
+
 /** Returns a function that runs the work in the next animation frame, once for any number of calls. */
 export function onNextFrame(work: () => void): () => void {
   let isPlanned = false;

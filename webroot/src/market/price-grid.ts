@@ -1,5 +1,5 @@
 import { make } from '../kit/dom.ts';
-import { closeOn, onNextFrame } from '../kit/schedule.ts';
+import { closeOn, inTurn } from '../kit/schedule.ts';
 import { rowHeight } from '../kit/theme.ts';
 import type { Panel } from '../workspace/panel.ts';
 import './price-grid.css';
@@ -27,11 +27,11 @@ export type Cell = readonly [text: string, classes?: string, bar?: number];
 /** Prices stand closer than the rows of tables, by this number of pixels. */
 const TIGHTER = 4;
 
-/** A grid for fast data. It has as many rows as fit, which never move. Only cells that have changed are written. */
+/** A grid for fast data. It has as many rows as fit, at fixed places. Only cells that have changed are written. */
 export class PriceGrid {
   readonly element: HTMLElement;
-  /** Asks for the rows in the next animation frame. */
-  readonly invalidate = onNextFrame(() => this.paint());
+  /** Asks for the rows in a coming animation frame. */
+  readonly invalidate = inTurn(() => this.paint());
   private readonly body = make('div', 'price-grid-body');
   private readonly cells: CellView[][] = [];
   private current: Place = { row: 0, column: 0 };
@@ -39,7 +39,7 @@ export class PriceGrid {
   private unscrolled = 0;
 
   constructor(
-    private readonly panel: Panel,
+    panel: Panel,
     private readonly options: GridOptions,
   ) {
     const titles = options.columns.map((title) => withRole('columnheader', make('div', 'quiet', title)));
@@ -65,7 +65,7 @@ export class PriceGrid {
   }
 
   moveCursor({ row, column }: Place): void {
-    this.cells[this.current.row]?.[this.current.column]?.element.removeAttribute('aria-selected');
+    this.body.querySelector('[aria-selected]')?.removeAttribute('aria-selected');
     this.current = { row: within(row, this.cells.length), column: within(column, this.options.columns.length) };
     const cell = this.cells[this.current.row]?.[this.current.column]?.element;
     cell?.setAttribute('aria-selected', 'true');
@@ -82,7 +82,18 @@ export class PriceGrid {
   /** Returns the cell under the pointer. */
   placeAt({ clientX, clientY }: MouseEvent): Place | undefined {
     const hit = this.element.ownerDocument.elementFromPoint(clientX, clientY);
-    return this.cells.flat().find(({ element }) => element === hit)?.place;
+    return this.cells
+      .map((cells, row) => ({ row, column: cells.findIndex(({ element }) => element === hit) }))
+      .find(({ column }) => column >= 0);
+  }
+
+  /** Moves the content down, so that only the rows that enter at the top have to be written. */
+  pushDown(rows: number): void {
+    if (rows > 0 && rows < this.cells.length) {
+      this.cells.unshift(...this.cells.splice(-rows));
+      this.body.prepend(...[...this.body.children].slice(-rows));
+      this.moveCursor(this.current);
+    }
   }
 
   private listenToPointer(): void {
@@ -98,7 +109,12 @@ export class PriceGrid {
     body.addEventListener('wheel', (event) => this.scrollPixels(event.deltaY), { passive: true });
     body.addEventListener('click', (event) => {
       // Neither the end of a drag nor the second half of a double click may send an order.
-      if (pressed !== undefined && pressed === this.placeAt(event) && event.detail < 2 && !event.defaultPrevented) {
+      if (
+        pressed !== undefined &&
+        isSame(pressed, this.placeAt(event)) &&
+        event.detail < 2 &&
+        !event.defaultPrevented
+      ) {
         this.moveCursor(pressed);
         this.options.activate(pressed);
       }
@@ -144,7 +160,7 @@ export class PriceGrid {
     }
     this.cells.splice(count).forEach(() => this.body.lastElementChild?.remove());
     for (let row = this.cells.length; row < count; row++) {
-      const cells = this.options.columns.map((_, column) => new CellView(this.panel.id, { row, column }));
+      const cells = this.options.columns.map(() => new CellView());
       this.cells.push(cells);
       this.body.append(withRole('row', make('div', '', ...cells.map(({ element }) => element))));
     }
@@ -159,15 +175,14 @@ export class PriceGrid {
 }
 
 class CellView {
+  private static count = 0;
+
   private readonly text = document.createTextNode('');
   readonly element = withRole('gridcell', make('div', '', this.text));
   private shown = { text: '', classes: '', percent: 0 };
 
-  constructor(
-    prefix: string,
-    readonly place: Place,
-  ) {
-    this.element.id = `${prefix}-cell-${place.row}-${place.column}`;
+  constructor() {
+    this.element.id = `price-cell-${CellView.count++}`;
   }
 
   show([text, classes = '', bar = 0]: Cell): void {
@@ -188,6 +203,10 @@ class CellView {
 function withRole(role: string, element: HTMLElement): HTMLElement {
   element.role = role;
   return element;
+}
+
+function isSame(place: Place, other: Place | undefined): boolean {
+  return place.row === other?.row && place.column === other.column;
 }
 
 function within(index: number, length: number): number {

@@ -7,7 +7,7 @@ import { segments } from '../kit/controls.ts';
 import { make, setText } from '../kit/dom.ts';
 import { holding } from '../kit/hold.ts';
 import { closeOn, poll } from '../kit/schedule.ts';
-import { translucent, type Palette } from '../kit/theme.ts';
+import { palette, translucent, type Palette } from '../kit/theme.ts';
 import { Value } from '../kit/value.ts';
 import { lastPrice } from '../shell/last-price.ts';
 import { companies, feed, showFeedStatus } from '../shell/services.ts';
@@ -21,6 +21,10 @@ const COLOUR_EVERY = 1_000;
 const ARRANGE_EVERY = 30_000;
 const AREAS = ['Turnover', 'Equal'] as const;
 const HINT = 'Colour shows the change since the open.';
+
+/** Measuring a text takes longer than drawing it. */
+const textWidths = new Map<string, number>();
+palette.watch(() => textWidths.clear());
 
 /** The most traded instruments by sector. Tiles are rearranged rarely, and never under the pointer. */
 export function mount(panel: Panel): void {
@@ -40,6 +44,7 @@ export function mount(panel: Panel): void {
     const isDue = feed.time - arranged.at > ARRANGE_EVERY || stocks.size > 1.1 * map.tiles.length;
     if (shape !== arranged.shape || (isDue && !isHeld.value)) {
       const weighed = [...stocks.values()].map((stock) => (area.value === 'Equal' ? { ...stock, weight: 1 } : stock));
+      textWidths.clear();
       map = arrange(weighed, width, height);
       full.set(fullChange(weighed));
       arranged = { shape, at: feed.time };
@@ -160,5 +165,7 @@ function drawTile(
 }
 
 function fits(context: CanvasRenderingContext2D, text: string, width: number): boolean {
-  return context.measureText(text).width + 3 <= width;
+  const needed = textWidths.get(text) ?? context.measureText(text).width + 3;
+  textWidths.set(text, needed);
+  return needed <= width;
 }

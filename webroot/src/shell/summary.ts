@@ -1,6 +1,7 @@
 import { html, nothing, render } from 'lit';
 import { formatPercent, formatScaled, wayOf } from '../format/number.ts';
 import type { Summary } from '../frame/wire.ts';
+import { inTurn } from '../kit/schedule.ts';
 import { mainGroup } from '../workspace/links.ts';
 import { configuration, feed } from './services.ts';
 
@@ -8,9 +9,14 @@ const SIMULATED = 'Programs trade invented companies on a real matching engine. 
 
 /** The market at a glance, in the header. */
 export function mountSummary(root: HTMLElement): void {
-  render(figures({}), root);
+  let newest: Partial<Summary> = {};
+  render(figures(newest), root);
   // Best and worst are buttons, so they must not change under the pointer.
-  feed.summary((summary) => root.querySelector('button:hover') ?? render(figures(summary), root));
+  const show = inTurn(() => root.querySelector('button:hover') ?? render(figures(newest), root));
+  feed.summary((summary) => {
+    newest = summary;
+    show();
+  });
 }
 
 function figures({ tradesPerSecond, index, best, worst }: Partial<Summary>): unknown {

@@ -24,13 +24,15 @@ export function mount(panel: Panel): void {
   const minimum = panel.setting('minimum', '');
   const toolbar = make('div', 'toolbar tape-tools');
   let shown: readonly Print[] = [];
-  const grid = new PriceGrid(panel, {
+  const grid: PriceGrid = new PriceGrid(panel, {
     label: 'Time and sales',
     className: 'tape-grid',
     columns: ['Time', 'Price', 'Size', 'Side'],
     rows: (count) => {
       render(tools(), toolbar);
+      const [top] = shown;
       shown = tape.page(count);
+      grid.pushDown(shown.indexOf(top));
       const most = Math.max(1, ...shown.map(({ size }) => size));
       return shown.map((print) => cellsOf(print, tape.scale, most));
     },

@@ -1,4 +1,8 @@
-import { MARGIN, scrollToShow, visibleSpan, widen, type Span } from './geometry.ts';
+import { inTurn, onNextFrame } from '../kit/schedule.ts';
+import { covers, MARGIN, scrollToShow, visibleSpan, widen, type Span } from './geometry.ts';
+
+/** Scrolling renders nothing while this many rows are ready on both sides of the screen. */
+const SPARE_ROWS = 4;
 
 /** A reused row. Its element stays, and its content changes. */
 export interface RowView {
@@ -22,7 +26,6 @@ export class VirtualList {
   scrollTop = 0;
 
   private total = 0;
-  private scheduled = false;
   private rows: RowView[] = [];
   private indexes: number[] = [];
 
@@ -52,20 +55,14 @@ export class VirtualList {
     }
   }
 
-  /** Renders all rows in the next animation frame. */
-  refresh(): void {
-    if (!this.scheduled) {
-      this.scheduled = true;
-      requestAnimationFrame(() => {
-        this.scheduled = false;
-        this.render();
-      });
-    }
-  }
+  /** Renders all rows in a coming animation frame. */
+  readonly refresh = inTurn(() => this.render());
+  private readonly refreshAtOnce = onNextFrame(() => this.render());
 
   scrollTo(position: number): void {
     this.viewport.scrollTop = position;
     this.scrolled();
+    this.refresh();
   }
 
   /** Scrolls until the whole row is visible. */
@@ -91,7 +88,11 @@ export class VirtualList {
   private scrolled(): void {
     this.scrollTop = Math.max(0, this.viewport.scrollTop);
     this.moved();
-    this.refresh();
+    if (!covers(this.span, this.updateVisible())) {
+      this.refreshAtOnce();
+    } else if (!covers(this.span, widen(this.visible, SPARE_ROWS, SPARE_ROWS, this.total))) {
+      this.refresh();
+    }
   }
 
   private measure(): void {
@@ -125,7 +126,7 @@ export class VirtualList {
       if (this.indexes[slot] !== (isUsed ? index : -1)) {
         this.indexes[slot] = isUsed ? index : -1;
         row.element.hidden = !isUsed;
-        row.element.style.transform = `translateY(${index * this.rowHeight}px)`;
+        row.element.style.top = `${index * this.rowHeight}px`;
       }
       if (isUsed) {
         row.bind(index);

@@ -8,7 +8,7 @@ import { during, Value } from '../kit/value.ts';
 import { companies, feed, showFeedStatus } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
 import type { ColumnId, Widths } from './columns.ts';
-import { covers, moveCursor, windowFor, type Span } from './geometry.ts';
+import { covers, MARGIN, moveCursor, widen, windowFor, type Span } from './geometry.ts';
 import { Head, type SortOrder } from './head.ts';
 import { Ranking } from './ranking.ts';
 import { MarketRow, type RowContext } from './row.ts';
@@ -176,7 +176,8 @@ class Watchlist implements RowContext {
     }
     const visible = this.list.updateVisible();
     const total = this.ranking?.total ?? 0;
-    if (total > 0 && visible.count > 0 && (this.direction === 0 || !covers(this.requested, visible))) {
+    const rendered = widen(visible, MARGIN, MARGIN, total);
+    if (total > 0 && visible.count > 0 && (this.direction === 0 || !covers(this.requested, rendered))) {
       this.requested = windowFor(visible, total, this.direction);
       this.ranking?.request(this.requested);
     }
