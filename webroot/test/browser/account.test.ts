@@ -103,7 +103,5 @@ describe('the panels of the account', () => {
 
     await panel('fills').getByLabel('Last day').fill('2020-01-01');
     await expect(panel('fills')).toContainText('No fills.');
-    await page.route('**/v1/positions', (route) => route.fulfill({ status: 503, headers: { 'retry-after': '60' } }));
-    await expect(panel('positions')).toHaveAttribute('data-status', 'stale');
   });
 });

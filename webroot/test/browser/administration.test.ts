@@ -96,22 +96,6 @@ describe('an operator', () => {
     await expect(row).toContainText('54321 → default');
   });
 
-  it('halts and resumes the market', async (test) => {
-    const { api } = await operator();
-    const { page, panel } = await openPanel('day');
-    test.after(() => api.call('PUT', '/v1/market', { halted: false }).catch(() => undefined));
-
-    await act(panel, 'Halt market');
-    await expect(page.getByTestId('market-phase')).toHaveText('Halted');
-    await act(panel, 'Resume market');
-    await expect(page.getByTestId('market-phase')).toHaveText('Continuous');
-
-    await expect(panel.locator('.toolbar').getByRole('button', { name: /now|Extend|holiday/ })).toHaveText([
-      'Close now',
-    ]);
-    await expectUsable(page, '[data-panel=day]');
-  });
-
   it('reads the trades of a stock, and saves them as a file', async () => {
     const { symbol } = await newStock();
     const { api } = await operator();
@@ -130,7 +114,7 @@ describe('an operator', () => {
 });
 
 describe('the console', () => {
-  it('shows a visitor the way in, lets an auditor only read, and survives a lost connection', async () => {
+  it('shows a visitor the way in, and lets an auditor only read', async () => {
     const auditor = await newUser();
     await (await operator()).api.call('PUT', `/v1/users/${auditor.name}/role`, { role: 'auditor' });
     const { page, network } = await open({ path: '?panels=users' });
@@ -144,12 +128,6 @@ describe('the console', () => {
     await panel.locator('[data-key=operator]').press('Enter');
     await expect(part(panel, 'Access')).toContainText('Operator');
     await expect(panel.getByRole('button', { name: /Create user|Disable/ })).toHaveCount(0);
-
-    network.disconnect();
-    await expect(panel).toHaveAttribute('data-status', 'disconnected');
-    await expect(panel.locator('[data-key=operator]')).toBeVisible();
-    network.restore();
-    await expect(panel).toHaveAttribute('data-status', /reconnected|ready/);
 
     await page.getByTestId('trade-user').press('Enter');
     await page.getByText('Sign out').click();

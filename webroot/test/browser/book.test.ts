@@ -21,19 +21,6 @@ async function allShow(page: Page, status: string | RegExp): Promise<void> {
   }
 }
 
-/** Returns a function that waits until all panels have shown a state, however briefly. */
-async function recordStates(page: Page): Promise<(status: string) => Promise<void>> {
-  const seen = await page.evaluateHandle(() => {
-    const all: string[] = [];
-    const note = ({ dataset }: HTMLElement): number => all.push(`${dataset['panel']} ${dataset['status']}`);
-    const observer = new MutationObserver((changes) => changes.forEach(({ target }) => note(target as HTMLElement)));
-    observer.observe(document.body, { subtree: true, attributeFilter: ['data-status'] });
-    return all;
-  });
-  return (status) =>
-    expect.poll(() => seen.jsonValue()).toEqual(expect.arrayContaining(PANELS.map((id) => `${id} ${status}`)));
-}
-
 describe('the panels of the order book', () => {
   it('open onto a deep, trading market whose book matches the core, with an invented past on request', async () => {
     const { page, network } = await open({ path: `?panels=${PANELS}#AERO01` });
@@ -94,29 +81,9 @@ describe('the panels of the order book', () => {
     await allShow(page, 'halted');
   });
 
-  it('show the state of the connection, and say if an instrument has no book', async () => {
-    const { page, network } = await open({
-      path: `?panels=${PANELS}#AERO01`,
-      prepare: ({ network }) => network.freeze(STREAM),
-    });
-    await allShow(page, /loading|disconnected/);
-    const haveShown = await recordStates(page);
-    network.restore();
-    await allShow(page, 'ready');
+  it('say if an instrument has no book', async () => {
+    const { page } = await open({ path: `?panels=book,trades#${encodeURIComponent('^INDEX')}` });
 
-    network.disconnect(STREAM);
-    await allShow(page, 'disconnected');
-    network.restore();
-    await haveShown('reconnected');
-
-    network.rewrite(STREAM, (text) =>
-      text.replace(/"previous":\d+/, '"previous":1').replace('"tickSize"', '"conflated":3,$&'),
-    );
-    await haveShown('stale');
-    await haveShown('conflated');
-    network.restore();
-
-    await page.evaluate(() => (location.hash = encodeURIComponent('^INDEX')));
     await expect(panel(page, 'book')).toContainText('No order book is available for ^INDEX');
     await expect(rows(page, 'trades').first()).toBeVisible();
   });

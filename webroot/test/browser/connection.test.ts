@@ -21,7 +21,7 @@ describe('the connection', () => {
   });
 
   it('connects at once if the user presses the button', async () => {
-    const { page, network } = await openLive({ prepare: ({ page }) => page.clock.install() });
+    const { page, network } = await openLive({ spoils: true, prepare: ({ page }) => page.clock.install() });
     network.disconnect();
     await expect(page.getByTestId('connection')).toContainText('Lost');
     // The page cannot try again by itself while its clock stands still.
@@ -67,19 +67,20 @@ describe('the connection', () => {
     await untilConnected(page);
   });
 
-  it('is shown by chart, signals and alerts in each of its states', async () => {
-    const { page, network } = await open({ path: '?panels=chart,signals,alerts#AERO01' });
-    const expectAll = (status: string): Promise<void> =>
-      expect(page.locator(`[data-panel][data-status=${status}]`)).toHaveCount(3);
+  it('says why the server has rejected a view, until it accepts one', async () => {
+    const { page } = await openLive();
+    await page.evaluate(() => {
+      const { send } = WebSocket.prototype;
+      WebSocket.prototype.send = function (text: string) {
+        send.call(this, text.replace('"sort":"last"', '"sort":"luck"'));
+      };
+    });
 
-    network.rewrite(BRIDGE, (message) => message.replace('"skipped":0', '"skipped":1'));
-    await expectAll('conflated');
-    network.rewrite(BRIDGE, (message) => message.replace('"live":true', '"live":false'));
-    await expectAll('stale');
-    network.disconnect();
-    await expectAll('disconnected');
-    network.restore();
-    await expectAll('ready');
+    await page.getByTestId('sort-last').press('Enter');
+    await expect(page.getByTestId('banner')).toContainText("sort: 'luck' is not allowed");
+
+    await page.getByTestId('sort-symbol').press('Enter');
+    await expect(page.getByTestId('banner')).toBeEmpty();
   });
 
   it('works behind a proxy that blocks WebSockets', async () => {

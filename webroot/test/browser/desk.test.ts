@@ -1,6 +1,6 @@
 import { describe, it } from 'node:test';
-import { clipped, expect, NARROW, newStock, newTrader, open, picture, violations } from './harness/index.ts';
-import { SERVER } from './harness/system.ts';
+import { clipped, expect, NARROW, newStock, newTrader, open, violations } from './harness/index.ts';
+import { sendNews } from './harness/news.ts';
 
 describe('the chat', () => {
   it('lets a desk talk in a private room by keyboard, and loses nothing while disconnected', async () => {
@@ -23,7 +23,6 @@ describe('the chat', () => {
     await expect(page.getByRole('dialog')).toContainText('No user named nobody-at-all');
     await type('User name', bob.name);
     await expect(page.getByRole('button', { name: `Remove ${bob.name}` })).toBeVisible();
-    await picture(page, 'chat-members');
     await page.keyboard.press('Escape');
     await type('Message', '<b>Watch</b> $BANK01.');
     await expect(messages.last()).toContainText('<b>Watch</b> BANK01.');
@@ -34,7 +33,6 @@ describe('the chat', () => {
     await type('Message', 'Still there?');
     await expect(page.locator('[data-status=disconnected]')).toBeVisible();
     await expect(page.getByRole('log')).toContainText('Not confirmed');
-    await picture(page, 'chat');
     network.restore();
     await page.getByRole('button', { name: 'Send again' }).press('Enter');
     await expect(messages).toHaveText([/created the room/, /added/, /Watch/, /I am buying/, /Still there/]);
@@ -71,18 +69,5 @@ describe('the news', () => {
 
     await page.getByRole('radio', { name: 'All' }).press('Enter');
     await expect(items.first()).toBeVisible();
-    await picture(page, 'news');
-    network.disconnect();
-    await expect(page.locator('[data-status=disconnected]')).toBeVisible();
   });
 });
-
-/** Sends an item as the vendor in `bourse.properties`. */
-async function sendNews(symbol: string, headline: string): Promise<void> {
-  const response = await fetch(new URL('v1/analysis/news', SERVER), {
-    method: 'POST',
-    headers: { authorization: 'Bearer test-vendor', 'content-type': 'application/json' },
-    body: JSON.stringify({ id: crypto.randomUUID(), time: Date.now() * 1_000, symbols: [symbol], headline }),
-  });
-  expect(response.status).toBe(200);
-}

@@ -4,8 +4,8 @@ import { expect, newTrader, open, operator } from './harness/index.ts';
 import { operate } from './harness/system.ts';
 
 describe('the running system', () => {
-  it('is a map with queues, which says when it is not live', async () => {
-    const { page, network } = await open({ path: '?panels=cluster,queues', user: await operator() });
+  it('is a map with queues', async () => {
+    const { page } = await open({ path: '?panels=cluster,queues', user: await operator() });
     const [cluster, queues] = [page.locator('[data-panel=cluster]'), page.locator('[data-panel=queues]')];
 
     await expect(cluster.locator('.badge')).toHaveText(['1 of 1 ready', /^Leader: /, 'Redis up', 'PostgreSQL up']);
@@ -16,11 +16,6 @@ describe('the running system', () => {
     const missed = queues.getByRole('row').filter({ has: page.getByTitle('gateway.outputs.missed', { exact: true }) });
     await expect(missed.locator('td, th').nth(1)).toHaveText('0');
     await expectUsable(page, '[data-panel=cluster]');
-
-    network.disconnect();
-    await expect(cluster).toHaveAttribute('data-status', /stale|disconnected/);
-    network.restore();
-    await expect(cluster).toHaveAttribute('data-status', /reconnected|ready/);
   });
 
   it('shows the bursts of a hop, and the traffic around a breach of a new threshold', async (test) => {

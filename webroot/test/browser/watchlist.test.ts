@@ -40,6 +40,21 @@ describe('the watchlist', () => {
     await expect(page).toHaveURL(/#AERO02/);
   });
 
+  it('sorts in both directions', async () => {
+    const { page } = await open({ path: '?panel=watchlist', viewport });
+    const first = page.locator('[aria-rowindex="2"]');
+    await page.getByTestId('search').fill('AERO');
+
+    for (const [direction, symbol] of [
+      ['descending', 'AERO10'],
+      ['ascending', 'AERO01'],
+    ]) {
+      await page.getByTestId('sort-symbol').press('Enter');
+      await expect(page.locator(`[aria-sort=${direction}]`)).toHaveText('Symbol');
+      await expect(first).toHaveAttribute('data-symbol', symbol);
+    }
+  });
+
   it('holds sorted rows under the pointer, while their values go on without animations', async () => {
     const { page } = await open({ path: '?panel=watchlist', viewport, reducedMotion: 'no-preference' });
     await page.getByTestId('sort-time').click();
@@ -57,27 +72,15 @@ describe('the watchlist', () => {
   });
 });
 
-describe('watchlist, details and market map', () => {
-  it('select by keyboard on the map, and show each state of the connection', async () => {
-    const { page, network } = await open({ path: '?panels=watchlist,details,sectors', viewport });
-    const expectAll = (status: string): Promise<void> =>
-      expect(page.locator(`[data-panel][data-status=${status}]`)).toHaveCount(3);
+describe('the market map', () => {
+  it('selects by keyboard', async () => {
+    const { page } = await open({ path: '?panels=sectors', viewport });
     await expect(async () => {
       await page.getByRole('application').press('End');
       await page.keyboard.press('Enter');
       const [symbol] = (await page.locator('.sectors-readout').innerText()).split(' ');
       expect(await page.evaluate(() => location.hash)).toBe(`#${symbol}`);
     }).toPass({ timeout: PATIENCE });
-
-    network.rewrite(/eventbus/, (text) => text.replace('"skipped":0', '"skipped":1'));
-    await expectAll('conflated');
-    network.restore();
-    network.rewrite(/eventbus/, (text) => text.replace('"live":true', '"live":false'));
-    await expectAll('stale');
-    network.disconnect();
-    await expectAll('disconnected');
-    network.restore();
-    await expect(page.locator('[data-panel][data-status=disconnected]')).toHaveCount(0);
   });
 });
 

@@ -45,6 +45,20 @@ describe('the workspace', () => {
     expect(await violations(page, 'dialog')).toEqual([]);
   });
 
+  it('has the theme of the system until the user chooses one', async () => {
+    const { page } = await open({ path: '?panels=', colorScheme: 'light' });
+    const expectTheme = (name: string): Promise<void> =>
+      expect(page.locator('html')).toHaveAttribute('data-theme', name);
+    await expectTheme('light');
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await expectTheme('dark');
+    await page.emulateMedia({ contrast: 'more' });
+    await expectTheme('contrast');
+
+    await choose(page, 'Appearance', 'Light');
+    await expectTheme('light');
+  });
+
   it("shows a user's layout in another browser", async () => {
     const user = await newUser();
     const { page } = await open({ storage, user });
@@ -80,7 +94,7 @@ describe('the workspace', () => {
 
   it('shows one panel on a phone, explains the market, and says once that a symbol is unknown', async () => {
     const messages: string[] = [];
-    const { page } = await open({ storage, viewport: NARROW });
+    const { page } = await open({ storage, viewport: NARROW, spoils: true });
     await expect(page.getByTestId('summary')).toContainText(/Simulated.*Trades\/s\s*\d.*Best.*%.*Worst.*%/s);
     await expect(page.locator('[data-panel]')).toHaveCount(1);
     await page.getByRole('tab', { name: 'Details' }).click();

@@ -2,22 +2,26 @@ import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playw
 import { expect as playwrightExpect } from 'playwright/test';
 import { launchChromium } from './chromium.ts';
 import { Network } from './network.ts';
-import { signIn } from './sign-in.ts';
 import { PATIENCE, type User } from './system.ts';
 
 export const WIDE = { width: 1440, height: 900 } as const;
 export const NARROW = { width: 390, height: 844 } as const;
 
+/** A document of the same origin that runs no script. */
+const BLANK = 'font-license.txt';
+
 /** Assertions that wait until they hold. */
 export const expect = playwrightExpect.configure({ timeout: PATIENCE });
 
-export interface PageOptions extends BrowserContextOptions {
+export interface PageOptions extends Pick<BrowserContextOptions, 'viewport' | 'colorScheme' | 'reducedMotion'> {
   /** The address after the first slash, such as `#AERO01/1m`. */
   readonly path?: string;
   /** Signs this user in. */
   readonly user?: User;
   /** Content of the local storage at the first visit. */
   readonly storage?: Readonly<Record<string, string>>;
+  /** The test changes the profile for good, as with `page.clock`. No later test gets it. */
+  readonly spoils?: boolean;
   /** Runs before the page is loaded. */
   readonly prepare?: (opened: Opened) => unknown;
 }
@@ -28,34 +32,65 @@ export interface Opened {
 }
 
 let browser: Promise<Browser> | undefined;
-const opened: Opened[] = [];
+const opened: (Opened & { readonly spoils: boolean })[] = [];
+/** Empty pages. Their processes and caches make the next visit much cheaper than one in a new profile. */
+const idle: Opened[] = [];
 const faults: string[] = [];
 
-/** Opens the page in a new profile. It is closed at the end of the test. */
-export async function open({ path = '', user, storage = {}, prepare, ...options }: PageOptions = {}): Promise<Opened> {
-  browser ??= launchChromium();
-  const context = await (
-    await browser
-  ).newContext({
-    viewport: WIDE,
-    colorScheme: 'dark',
-    locale: 'en-US',
-    timezoneId: 'UTC',
-    // Without a graphics card, animations take most of the time of a test.
-    reducedMotion: 'reduce',
-    ...options,
-  });
-  context.setDefaultTimeout(PATIENCE);
-  await context.addInitScript(fillStorage, storage);
-  const [page, network] = await Promise.all([context.newPage(), Network.start()]);
-  opened.push({ page, network });
-  collectFaults(context);
-  await prepare?.({ page, network });
+/** Opens the page in a profile without cookies and storage. It is closed at the end of the test. */
+export async function open(options: PageOptions = {}): Promise<Opened> {
+  // Without a graphics card, animations take most of the time of a test.
+  const { path = '', user, spoils = false, colorScheme = 'dark', reducedMotion = 'reduce' } = options;
+  const { page, network } = idle.pop() ?? (await newProfile());
+  opened.push({ page, network, spoils });
+  const storage = { ...options.storage, ...(user && { 'bourse.user': JSON.stringify(user.name) }) };
+  await Promise.all([
+    page.setViewportSize(options.viewport ?? WIDE),
+    page.emulateMedia({ colorScheme, reducedMotion, contrast: null }),
+    page.evaluate(replaceStorage, storage),
+    page
+      .context()
+      .clearCookies()
+      .then(() => user && beginSession(page, user)),
+  ]);
+  await options.prepare?.({ page, network });
   await page.goto(network.url + path);
   if (user !== undefined) {
-    await signIn(page, user);
+    await page.getByTestId('trade-user').waitFor({ state: 'attached' });
   }
   return { page, network };
+}
+
+async function newProfile(): Promise<Opened> {
+  browser ??= launchChromium();
+  const context = await (await browser).newContext({ viewport: WIDE, locale: 'en-US', timezoneId: 'UTC' });
+  context.setDefaultTimeout(PATIENCE);
+  collectFaults(context);
+  const [page, network] = await Promise.all([context.newPage(), Network.start()]);
+  await page.goto(network.url + BLANK);
+  return { page, network };
+}
+
+/** Gets the cookie of a user who has signed in at an earlier visit. */
+async function beginSession(page: Page, { name, password }: User): Promise<void> {
+  const { origin } = new URL(page.url());
+  await page.request.post(`${origin}/v1/session`, {
+    data: { user: name, password },
+    headers: { 'Bourse-Page': origin },
+    failOnStatusCode: true,
+  });
+}
+
+async function empty({ page, network }: Opened): Promise<void> {
+  const others = page
+    .context()
+    .pages()
+    .filter((other) => other !== page);
+  await Promise.all([page.unrouteAll({ behavior: 'ignoreErrors' }), ...others.map((other) => other.close())]);
+  network.restore();
+  await page.goto(network.url + BLANK);
+  await page.mouse.move(0, 0);
+  network.sent.length = 0;
 }
 
 /** Saves a picture of the page in target/screenshots. */
@@ -69,11 +104,16 @@ export async function pictureAll(name: string): Promise<void> {
 }
 
 /** Closes all pages. Returns their uncaught errors and their violations of the content policy. */
-export async function closePages(): Promise<readonly string[]> {
+export async function closePages(hasFailed: boolean): Promise<readonly string[]> {
   const found = [...new Set(faults)];
-  for (const { page, network } of opened.splice(0)) {
-    await page.context().close();
-    network.stop();
+  for (const { page, network, spoils } of opened.splice(0).reverse()) {
+    if (hasFailed || spoils || page.isClosed()) {
+      await page.context().close();
+      network.stop();
+    } else {
+      await empty({ page, network });
+      idle.push({ page, network });
+    }
   }
   faults.length = 0;
   return found;
@@ -82,6 +122,7 @@ export async function closePages(): Promise<readonly string[]> {
 export async function closeBrowser(): Promise<void> {
   await (await browser)?.close();
   browser = undefined;
+  idle.splice(0).forEach(({ network }) => network.stop());
 }
 
 /** The content policy also forbids all requests to other hosts. */
@@ -94,9 +135,9 @@ function collectFaults(context: BrowserContext): void {
   });
 }
 
-/** Runs in the page. After a reload, the values that the page has stored stay. */
-function fillStorage(values: Readonly<Record<string, string>>): void {
-  if (location.protocol === 'http:') {
-    Object.entries(values).forEach(([key, value]) => localStorage.setItem(key, localStorage.getItem(key) ?? value));
-  }
+/** Runs in the page. */
+function replaceStorage(values: Readonly<Record<string, string>>): void {
+  sessionStorage.clear();
+  localStorage.clear();
+  Object.entries(values).forEach(([key, value]) => localStorage.setItem(key, value));
 }

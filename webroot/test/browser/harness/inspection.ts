@@ -33,7 +33,9 @@ export async function clipped(page: Page, selector = 'body'): Promise<readonly s
     function isCut(parent: Element, text: DOMRect, { overflow, start, end, slack }: (typeof AXES)[number]): boolean {
       for (let element: Element | null = parent; element !== null; element = element.parentElement) {
         const style = getComputedStyle(element);
-        if (style[overflow] !== 'visible' && !['inline', 'contents'].includes(style.display)) {
+        // Text that leaves a cell covers its neighbour.
+        const isBounded = style[overflow] !== 'visible' || element.matches('.price-grid [role=row] > *');
+        if (isBounded && !['inline', 'contents'].includes(style.display)) {
           const box = element.getBoundingClientRect();
           if (['auto', 'scroll'].includes(style[overflow]) || (box.width <= 1 && box.height <= 1)) {
             return false;

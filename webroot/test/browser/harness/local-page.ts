@@ -23,7 +23,11 @@ export async function sendLocalFile(url: string, response: ServerResponse): Prom
     return false;
   }
   policy ??= fetch(SERVER).then(({ headers }) => headers.get(POLICY) ?? '');
-  response.writeHead(200, { 'content-type': TYPES[extname(file)] ?? 'text/plain', [POLICY]: await policy });
+  response.writeHead(200, {
+    'cache-control': 'max-age=3600',
+    'content-type': TYPES[extname(file)] ?? 'text/plain',
+    [POLICY]: await policy,
+  });
   response.end(readFileSync(file));
   return true;
 }

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import type { TestEvent } from 'node:test/reporters';
 import { stripVTControlCharacters } from 'node:util';
 
-const RESULTS = 'target/browser-tests.jsonl';
+const RESULTS = process.env['BOURSE_RESULTS'] ?? 'target/browser-tests.jsonl';
 
 /**
  * Writes a line of JSON for each test and for each suite that fails by itself, then `end`. The Java build reads them.

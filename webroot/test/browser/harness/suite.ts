@@ -16,7 +16,7 @@ afterEach(async (test) => {
   if (hasFailed) {
     await pictureAll(test.name);
   }
-  const faults = await closePages();
+  const faults = await closePages(hasFailed);
   if (hasFailed) {
     faults.forEach((fault) => console.error(`error in the page: ${fault}`));
   }

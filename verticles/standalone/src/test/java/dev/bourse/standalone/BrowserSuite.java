@@ -7,10 +7,12 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
@@ -25,8 +27,12 @@ final class BrowserSuite {
     private static final Logger LOG = LoggerFactory.getLogger(BrowserSuite.class);
     private static final Path WEBROOT = Command.ROOT.resolve("webroot");
     private static final String HARNESS = "./target/test/webroot/test/browser/harness/";
-    private static final String RESULTS = "target/browser-tests.jsonl";
-    private static final String OUTPUT = "target/browser-tests.log";
+    private static final String SUFFIX = ".test.ts";
+    /** Stops all trading, so it runs alone and last. */
+    private static final String WHOLE_MARKET = "whole-market";
+    /** Chromiums at a time. One works while the other one waits for a timer of the page. */
+    private static final int LANES = 2;
+
     private static final long TIMEOUT_MINUTES = 25;
 
     private final Map<String, String> environment;
@@ -64,19 +70,56 @@ final class BrowserSuite {
 
     /** Runs the compiled tests. Blocks until the last one has ended. */
     Stream<DynamicTest> run() throws IOException, InterruptedException {
-        attempt(List.of());
-        List<Result> failures = results.values().stream().filter(Result::failed).toList();
-        if (!failures.isEmpty()) {
-            failures.forEach(test -> LOG.warn("browser test runs again: {}\n{}", test.name(), test.failure()));
-            results.values().removeAll(failures);
-            attempt(failures.stream().map(Result::file).distinct().toList());
+        try (Stream<Path> folder = Files.list(WEBROOT.resolve("test/browser"))) {
+            run(
+                    folder.map(file -> file.getFileName().toString())
+                            .filter(name -> name.endsWith(SUFFIX) && !name.startsWith(WHOLE_MARKET))
+                            .map(name -> name.replace(SUFFIX, ""))
+                            .sorted()
+                            .toList(),
+                    LANES);
         }
+        run(List.of(WHOLE_MARKET), 1);
         return results.values().stream().map(Result::asTest);
     }
 
-    /** Runs the files, or all if none is named. Tests that have passed before keep their results. */
-    private void attempt(List<String> files) throws IOException, InterruptedException {
-        Files.writeString(WEBROOT.resolve(RESULTS), "");
+    private void run(List<String> files, int lanes) throws IOException, InterruptedException {
+        attempt(files, lanes);
+        List<Result> failures = results.values().stream()
+                .filter(test -> test.failed() && files.contains(test.file()))
+                .toList();
+        if (!failures.isEmpty()) {
+            failures.forEach(test -> LOG.warn("browser test runs again: {}\n{}", test.name(), test.failure()));
+            results.values().removeAll(failures);
+            attempt(failures.stream().map(Result::file).distinct().toList(), 1);
+        }
+    }
+
+    /** Tests that have passed before keep their results. */
+    private void attempt(List<String> files, int lanes) throws IOException, InterruptedException {
+        List<ChildProcess> children = new ArrayList<>();
+        try {
+            for (int lane = 0; lane < lanes; lane++) {
+                children.add(start(
+                        lane,
+                        IntStream.iterate(lane, at -> at < files.size(), at -> at + lanes)
+                                .mapToObj(files::get)
+                                .toList()));
+            }
+            for (int lane = 0; lane < lanes; lane++) {
+                collect(lane, children.get(lane));
+            }
+        } finally {
+            children.forEach(child -> child.process().destroyForcibly());
+        }
+    }
+
+    private static Path file(int lane, String extension) {
+        return WEBROOT.resolve("target/browser-tests-" + lane + "." + extension).toAbsolutePath();
+    }
+
+    private ChildProcess start(int lane, List<String> files) throws IOException {
+        Files.writeString(file(lane, "jsonl"), "");
         ProcessBuilder node = new ProcessBuilder(
                 "node",
                 "--enable-source-maps",
@@ -88,15 +131,18 @@ final class BrowserSuite {
                 HARNESS + "suite.js");
         node.command().addAll(files);
         node.environment().putAll(environment);
-        ChildProcess child = ChildProcess.start(node.directory(WEBROOT.toFile()), WEBROOT.resolve(OUTPUT), line -> {});
+        node.environment().put("BOURSE_RESULTS", file(lane, "jsonl").toString());
+        return ChildProcess.start(node.directory(WEBROOT.toFile()), file(lane, "log"), line -> {});
+    }
+
+    private void collect(int lane, ChildProcess child) throws IOException, InterruptedException {
         if (!child.process().waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
             child.process().destroyForcibly();
         }
         child.logged().join();
-        List<String> lines = Files.readAllLines(WEBROOT.resolve(RESULTS));
+        List<String> lines = Files.readAllLines(file(lane, "jsonl"));
         assertThat(lines)
-                .withFailMessage(
-                        "the browser tests did not run to their end:%n%s", Files.readString(WEBROOT.resolve(OUTPUT)))
+                .withFailMessage("the browser tests did not run to their end:%n%s", Files.readString(file(lane, "log")))
                 .hasSizeGreaterThan(1)
                 .endsWith("end");
         lines.stream().limit(lines.size() - 1L).map(Result::of).forEach(test -> results.putIfAbsent(test.name(), test));

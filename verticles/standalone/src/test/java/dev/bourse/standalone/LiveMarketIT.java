@@ -7,6 +7,8 @@ import dev.bourse.shared.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -16,11 +18,15 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the page, the clients and the examples of the README with one process of {@code ./bourse run}. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LiveMarketIT {
     @TempDir
     private static Path folder = Path.of("");
@@ -33,7 +39,11 @@ class LiveMarketIT {
         Path settings =
                 Command.ROOT.resolve("webroot/test/browser/bourse.properties").toAbsolutePath();
         market = StandaloneProcess.start(
-                folder, FreePorts.firstOf(NodePorts.OF_A_NODE), "--config", settings.toString());
+                folder,
+                FreePorts.firstOf(NodePorts.OF_A_NODE),
+                "--config",
+                settings.toString(),
+                "--calendar=" + calendarAtNoon());
         awaitOffers();
     }
 
@@ -44,7 +54,9 @@ class LiveMarketIT {
         }
     }
 
+    /** Runs last, because it closes the market for a moment. */
     @TestFactory
+    @Order(Integer.MAX_VALUE)
     Stream<DynamicTest> thePageWorksInChromium() throws Exception {
         return new BrowserSuite(address(), gatewayFolder().resolve("operator-password")).run();
     }
@@ -91,6 +103,13 @@ class LiveMarketIT {
         shell(
                 Map.of("BOURSE_URL", address(), "BOURSE_USER", customer.user(), "BOURSE_PASSWORD", customer.password()),
                 command);
+    }
+
+    /** Trading hours in a zone where it is noon now. The day has a close to move, and does not end during the tests. */
+    private static Path calendarAtNoon() throws IOException {
+        ZoneOffset zone = ZoneOffset.ofHours(12 - LocalTime.now(ZoneOffset.UTC).getHour());
+        return Files.writeString(
+                folder.resolve("noon.calendar"), "zone " + zone + "\ndays monday-sunday\nsession 01:00-23:00\n");
     }
 
     /** Waits until the last of the simulated stocks can be bought. */
