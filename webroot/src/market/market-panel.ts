@@ -16,7 +16,7 @@ export function followMarket(panel: Panel, listener: MarketListener, emptyText =
     let connection: PanelStatus | undefined;
     const stop = markets.watch(symbol, (market, fresh) => {
       listener(market, fresh);
-      panel.status(...statusOf(market, emptyText(market)));
+      panel.status(...statusOf(market, market.state === 'loading' ? undefined : emptyText(market)));
       const state = market.state === 'live' ? 'ready' : market.state;
       if (state !== connection) {
         connection = state;

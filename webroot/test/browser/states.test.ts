@@ -52,7 +52,6 @@ describe('each panel shows each of its states', () => {
     const [stock, user] = await Promise.all([newStock({ traded: false }), newApplicant()]);
     await operate('PUT', `/v1/verification/${user.account}`, { decision: 'verified' });
     await user.api.session.signIn(user.name, user.password);
-    await user.api.chat.send('floor', 'Good morning');
     const { page, network, expectState } = await openWithoutData(OF_TRADER, user, stock.symbol);
 
     await expectState('loading');
@@ -65,6 +64,10 @@ describe('each panel shows each of its states', () => {
       await panel(page, 'signals').getByRole('radio', { name: 'This instrument' }).press('Enter');
       await panel(page, 'news').getByRole('radio', { name: stock.symbol }).press('Enter');
     });
+    if ((await user.api.chat.rooms()).rooms.every(({ sequence }) => sequence === 0)) {
+      await expect(panel(page, 'chat'), 'until the first run has written').toHaveAttribute('data-status', 'empty');
+      await user.api.chat.send('floor', 'Good morning');
+    }
     await expectState('disconnected', () => network.disconnect());
     await Promise.all([stock.trade('100.00', 1), stock.bid('99.00', 1), sendNews(stock.symbol, 'Listed')]);
     await expectState('reconnected', () => network.restore());
@@ -141,9 +144,11 @@ async function openWithoutData(
 function recordStates(): { restart(): void; missing(wanted: string[]): string[] } {
   const seen = new Set<string>();
   const note = (): void => {
-    for (const element of document.querySelectorAll<HTMLElement>('[data-panel]:has(> .panel-body > *)')) {
+    for (const element of document.querySelectorAll<HTMLElement>('[data-panel]')) {
       const { panel: id, status } = element.dataset;
-      seen.add(`${id} ${status}`);
+      if (element.querySelector('.panel-body')?.hasChildNodes()) {
+        seen.add(`${id} ${status}`);
+      }
       if (element.querySelector('.nothing')?.textContent) {
         seen.add(`${id} empty`);
       }
