@@ -27,20 +27,21 @@ export function mount(panel: Panel): void {
     let state: InstrumentState = { symbol };
     const showHead = inTurn(() => until.aborted || render(headline(state), head));
     const showBody = inTurn(() => until.aborted || render(sections(state), body));
+    const showEmpty = (): void => panel.status('empty', `${symbol} has not traded yet.`);
     const load = async (): Promise<void> => {
       state = await fetchState(symbol, until);
       showBody();
       showHead();
-      panel.status('ready');
+      return state.session?.last === undefined && Object.keys(state.quote ?? {}).length === 0
+        ? showEmpty()
+        : panel.status('ready');
     };
     render(nothing, body);
     showHead();
     panel.status('loading');
     showFeedStatus(panel, until);
     poll(INTERVAL, load, until, (error) =>
-      error instanceof Problem && error.status === 404
-        ? panel.status('empty', `${symbol} has not traded yet.`)
-        : panel.status('stale'),
+      error instanceof Problem && error.status === 404 ? showEmpty() : panel.status('stale'),
     );
     if (configuration.value.orderBooks) {
       closeOn(

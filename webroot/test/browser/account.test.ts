@@ -96,6 +96,7 @@ describe('the panels of the account', () => {
     await panel('transfers').getByRole('button', { name: 'Deposit' }).press('Enter');
     await page.getByRole('dialog').getByLabel('Amount').fill('5,000,000');
     await page.keyboard.press('Enter');
+    await expect(page.getByRole('dialog')).toBeHidden();
     await expect(panel('transfers').locator('tbody tr').first()).toContainText(/5,000,000.00.*requested/);
     await expect(page.getByTestId('equity')).toHaveText('99,985.00 USD');
     expect(await csvOf(panel('positions'))).toContain(`${stock.symbol},25,102.00,101.00,2525.00,-25.00,10.00,`);

@@ -56,8 +56,7 @@ describe('each panel shows each of its states', () => {
 
     await expectState('loading');
     await expectState('empty', async () => {
-      network.disconnect(BRIDGE);
-      network.restore();
+      interruptFeed(network);
       changeFrames(network, ({ windows = [] }) => ({
         windows: windows.map((window) => ({ ...window, total: 0, instruments: [] })),
       }));
@@ -70,7 +69,9 @@ describe('each panel shows each of its states', () => {
     }
     await expectState('disconnected', () => network.disconnect());
     await Promise.all([stock.trade('100.00', 1), stock.bid('99.00', 1), sendNews(stock.symbol, 'Listed')]);
-    await expectState('reconnected', () => network.restore());
+    // The notice lasts three seconds. A panel that gets its data later needs another one.
+    const again = setInterval(() => interruptFeed(network), 8_000);
+    await expectState('reconnected', () => network.restore()).finally(() => clearInterval(again));
     await expectState('auction', () => stock.phase('closing-auction'));
     await expectState('halted', () => stock.phase('halted'));
     await expectState('ready', () => stock.phase('continuous'));
@@ -114,7 +115,7 @@ async function openWithoutData(
   const { page, network } = await open({
     path: `?panels=${ids}#${symbol}`,
     user,
-    viewport: { width: 120 * ids.length, height: 500 },
+    viewport: { width: 1_100, height: 500 },
     prepare: async ({ page, network }) => {
       // Calls that wait in the network would take all six connections from the files of the panels.
       await page.route(CALLS, (route) => answered.then(() => route.continue()));
@@ -135,7 +136,6 @@ async function openWithoutData(
     await expect
       .poll(() => seen.evaluate(({ missing }, all) => missing(all), wanted), { intervals: [100] })
       .toEqual([]);
-    console.log('STATE', state, performance.now() | 0);
   };
   return { page, network, expectState };
 }
@@ -162,6 +162,11 @@ function recordStates(): { restart(): void; missing(wanted: string[]): string[] 
       return wanted.filter((each) => !seen.has(each));
     },
   };
+}
+
+function interruptFeed(network: Network): void {
+  network.disconnect(BRIDGE);
+  network.restore();
 }
 
 function changeFrames(network: Network, change: (frame: Frame) => Partial<Frame>): void {
