@@ -17,10 +17,13 @@ export interface AccountView {
 /** Shows a view of the trader's account, or the way to get an account. Returns a function that renders it again. */
 export function showAccount(panel: Panel, view: AccountView): () => void {
   let shown: PanelStatus | undefined;
+  let wasLost = false;
   const draw = (): void => {
     const status = statusOf(view);
     if (status !== shown) {
-      panel.status(shown === 'disconnected' && status === 'ready' && account.state === 'live' ? 'reconnected' : status);
+      panel.status(wasLost && status === 'ready' && account.state === 'live' ? 'reconnected' : status);
+      // A panel can be stale or loading until its own data has arrived, too.
+      wasLost = status === 'disconnected' || (wasLost && (status === 'stale' || status === 'loading'));
       shown = status;
     }
     const hasAccount = account.state === 'live' || account.state === 'lost';
