@@ -218,6 +218,39 @@ class FixSessionsIT {
         }
     }
 
+    @Test
+    void aReportThatCannotBeStoredEndsTheConnectionAndComesAfterTheNextLogon() throws IOException {
+        wire.logOn(venue.port(), "");
+        wire.send(buy("a")).expect("150=0");
+        venue.execute("ALTER TABLE fix.entries ADD CONSTRAINT disk_full CHECK (false) NOT VALID");
+        try {
+            sell(5);
+            assertThat(wire.read()).isEmpty();
+        } finally {
+            venue.execute("ALTER TABLE fix.entries DROP CONSTRAINT disk_full");
+        }
+
+        wire.logOn(venue.port(), "");
+
+        wire.expect("11=a|150=F|14=5");
+        wire.expectNothing();
+    }
+
+    @Test
+    void theRateLimitOfTheGatewayRejectsOrders() throws IOException {
+        wire.logOn(venue.port(), "");
+        venue.limitKeysTo(1);
+        try {
+            String rejection = TestVenue.until(
+                    () -> wire.send(buy("o" + wire.next)).read(),
+                    report -> FixFrames.field(report, 150).equals("8"));
+
+            assertThat(rejection).contains("58=too-many-requests");
+        } finally {
+            venue.limitKeysTo(500);
+        }
+    }
+
     private String buy(String id) {
         return "35=D|11=" + id + "|54=1|38=10|40=2|44=100|55=" + symbol + TIME;
     }

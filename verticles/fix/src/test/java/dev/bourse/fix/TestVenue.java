@@ -10,6 +10,8 @@ import dev.bourse.exchange.sequencer.NodeOptions.NodeTimeouts;
 import dev.bourse.exchange.sequencer.NodeOptions.SessionOptions;
 import dev.bourse.exchange.sequencer.SequencerNode;
 import dev.bourse.gateway.GatewayGroup;
+import dev.bourse.gateway.GatewayParts;
+import dev.bourse.gateway.rest.RateLimiter;
 import dev.bourse.servers.EmbeddedPostgres;
 import dev.bourse.shared.cluster.Eventually;
 import dev.bourse.shared.config.Settings;
@@ -134,6 +136,18 @@ public final class TestVenue {
         FixGroup other = new FixGroup();
         other.deploy(Clock.SYSTEM, new PrometheusTelemetry(), Settings.of(all)).await();
         return other;
+    }
+
+    /** Runs a statement in the database. */
+    void execute(String sql) {
+        gateway.parts().database().pool().query(sql).execute().await();
+    }
+
+    /** Sets the calls per second of each key. */
+    void limitKeysTo(int rate) {
+        GatewayParts parts = gateway.parts();
+        parts.context()
+                .runOnContext(called -> parts.entrance().rates().change(new RateLimiter.Limits(1_000, rate, 100_000)));
     }
 
     /** A further instrument of ACME with an empty book. */

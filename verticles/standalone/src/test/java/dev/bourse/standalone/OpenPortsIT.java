@@ -65,14 +65,16 @@ class OpenPortsIT {
     static Path folder;
 
     private static final int EXCHANGE_PORT = FreePorts.firstOf(NodePorts.OF_A_NODE);
+    private static final int FIX_PORT = FreePorts.tcp();
     private static @Nullable Process process;
 
     @BeforeAll
     static void startEverything() throws IOException {
         List<String> command = JavaCommand.of(StandaloneApplication.class, JavaCommand.quick("-Xmx768m"));
-        command.addAll(List.of("--exchange.port=" + EXCHANGE_PORT, "--participants.stocks=5"));
+        command.addAll(
+                List.of("--exchange.port=" + EXCHANGE_PORT, "--fix.port=" + FIX_PORT, "--participants.stocks=5"));
         for (String group :
-                List.of("management", "web", "gateway", "fix", "marketdata", "analytics", "history", "reporting")) {
+                List.of("management", "web", "gateway", "marketdata", "analytics", "history", "reporting")) {
             command.add("--" + group + ".port=0");
         }
         Process started = Command.prepare(Map.of(), command.toArray(String[]::new))
@@ -137,6 +139,7 @@ class OpenPortsIT {
         Map<String, Integer> answers = new HashMap<>();
         Set<Integer> ports = listening("tcp");
         assertThat(ports.remove(clusterPort())).isTrue();
+        assertThat(ports.remove(FIX_PORT)).isTrue();
         for (int port : ports) {
             for (String call : List.of(
                     "POST /v1/admin/instruments",
