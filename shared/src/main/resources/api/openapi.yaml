@@ -653,7 +653,7 @@ paths:
     delete:
       operationId: cancelAll
       summary: Cancel all your open orders
-      description: 'Roles: trader.'
+      description: 'Roles: trader. Also stops your algorithms, which the response does not count.'
       x-roles: [trader]
       parameters:
         - {$ref: '#/components/parameters/FirmAccount'}
@@ -932,9 +932,10 @@ paths:
   /v1/firms/{firm}/members/{user}:
     put:
       operationId: changeMember
-      summary: Replace the role and the accounts of a member
+      summary: Change the role and the accounts of a member
       description: >-
         Roles: trader, operator. Traders need the firm role admin. The change also applies to open connections and to API keys.
+        Without accounts, a member keeps the restriction, unless the new role is admin.
       x-roles: [trader, operator]
       parameters:
         - {$ref: '#/components/parameters/Firm'}
@@ -943,7 +944,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {$ref: '#/components/schemas/FirmMembership'}
+            schema: {$ref: '#/components/schemas/FirmMemberChange'}
       responses:
         '200':
           description: The member
@@ -3657,13 +3658,14 @@ components:
       required: [results]
       properties:
         results: {type: array, items: {$ref: '#/components/schemas/FirmResult'}}
-    FirmMembership:
+    FirmMemberChange:
       type: object
       additionalProperties: false
       required: [role]
       properties:
         role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
-        accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, minimum: 1, maximum: 4194303}, description: Only these accounts. Missing for the whole firm}
+        accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, minimum: 1, maximum: 4194303}, description: Only these accounts}
+        allAccounts: {type: boolean, description: Ends the restriction if accounts is missing}
     NewFirmMember:
       type: object
       additionalProperties: false

@@ -16,6 +16,11 @@ public record FirmMembership(int firm, FirmRole role, Set<Integer> accounts) imp
         accounts = Set.copyOf(accounts);
     }
 
+    /** Another role for the same accounts. */
+    public FirmMembership withRole(FirmRole changed) {
+        return new FirmMembership(firm, changed, accounts);
+    }
+
     /** Whether the user has a right to an account of the firm, or to the whole firm if the number is the firm's. */
     public boolean grants(FirmRight right, int account) {
         return role.has(right) && (accounts.isEmpty() || accounts.contains(account));

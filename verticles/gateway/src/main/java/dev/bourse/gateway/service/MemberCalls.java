@@ -67,7 +67,15 @@ public final class MemberCalls {
     private Future<Reply> change(Request request) {
         Firm firm = accounts.managedFirm(request);
         FirmMembership membership = membership(firm, request.body());
-        return changes.change(member(firm, request).name(), newest -> newest.withMembership(membership))
+        boolean keepsAccounts = !request.body().has("accounts")
+                && !request.body().flag("allAccounts")
+                && membership.role() != FirmRole.ADMIN;
+        return changes.change(
+                        member(firm, request).name(),
+                        newest -> newest.withMembership(
+                                keepsAccounts
+                                        ? newest.membership().orElseThrow().withRole(membership.role())
+                                        : membership))
                 .map(changed -> Reply.ok(document(member(firm, request))));
     }
 
