@@ -762,6 +762,7 @@
         <field name="accountId" id="5" type="int32" description="The account, or 0"/>
         <field name="instrumentId" id="6" type="int32" description="The instrument, or 0"/>
         <field name="orders" id="7" type="int64" description="Number of cancelled orders"/>
+        <field name="reason" id="8" type="CancelReason" description="Reason for the cancellations"/>
     </sbe:message>
     <sbe:message name="KillSwitchSet" id="120" description="The kill switch of an account was set">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>

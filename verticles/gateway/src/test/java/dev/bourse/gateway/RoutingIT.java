@@ -173,11 +173,32 @@ class RoutingIT {
                         "PUT", "/v1/account/" + account + "/killSwitch", operator, JsonObject.of("engaged", true)));
         gateway.nowNanos.addAndGet(1_000_000_000);
 
-        Eventually.equal(
-                List.of("not-allowed", "account-killed", "account-killed", "account-killed"),
-                () -> get(ORDERS).getJsonArray("orders").stream()
-                        .map(order -> ((JsonObject) order).getString("reason", ""))
-                        .toList());
+        Eventually.equal(List.of("not-allowed", "account-killed", "account-killed", "account-killed"), this::reasons);
+    }
+
+    @Test
+    void aMassCancelAndTheDeadMansSwitchEndEarlierAlgorithmsButALostConnectionDoesNot() throws Exception {
+        JsonObject twap =
+                buy().put("algorithm", "twap").put("durationSeconds", 600).put("intervalSeconds", 60);
+        place(twap);
+        expect(200, gateway.call("DELETE", "/v1/orders/all", trader, null));
+        String later = ORDERS + "/" + place(twap).getString("id");
+        try (SocketClient client = new SocketClient(gateway).logIn(trader)) {
+            client.placeUntilDisconnect(300, TestGateway.order("buy", "29.00", "1"));
+            client.socket.close();
+            Eventually.equal(0, () -> get("/v1/orders").getJsonArray("orders").size());
+        }
+        assertThat(gateway.call("PUT", later, trader, JsonObject.of("paused", true))
+                        .json()
+                        .getString("status"))
+                .isEqualTo("paused");
+
+        expect(200, gateway.call("POST", "/v1/orders/cancel-after", trader, JsonObject.of("seconds", 1)));
+        gateway.nowNanos.addAndGet(1_000_000_000);
+        place(buy());
+        gateway.nowNanos.addAndGet(5_000_000_000L);
+
+        Eventually.equal(List.of("mass-cancelled", "mass-cancelled", ""), this::reasons);
     }
 
     @Test
@@ -249,6 +270,12 @@ class RoutingIT {
 
     private JsonObject get(String path) {
         return expect(200, gateway.call("GET", path, trader, null)).json();
+    }
+
+    private List<String> reasons() {
+        return get(ORDERS).getJsonArray("orders").stream()
+                .map(order -> ((JsonObject) order).getString("reason", ""))
+                .toList();
     }
 
     private List<String> children(JsonObject order) {

@@ -129,6 +129,7 @@ public enum ErrorCode {
     // Orders.
     UNKNOWN_ORDER(404, "The account has no such order"),
     ORDER_ENDED(409, "The parent order has ended and cannot be changed"),
+    MASS_CANCELLED(409, "A mass cancel, the dead man's switch or a kill switch ended the parent order"),
     TOO_MANY_PARENT_ORDERS(409, "The account has the maximum number of open parent orders"),
     INVALID_PRICE(400, "A limit price must be above 0. Orders without a limit have no price"),
     INVALID_QUANTITY(400, "A quantity is above 0 and at most 2^40 lots"),

@@ -23,8 +23,9 @@ public record ParentInstruction(
      *
      * @param credential the session or key
      * @param clientOrderId empty if there is none
+     * @param sequence the newest output of the exchange when the order arrived
      */
-    public record Owner(int account, String user, String credential, String clientOrderId) {}
+    public record Owner(int account, String user, String credential, String clientOrderId, long sequence) {}
 
     /** How the child orders are executed. */
     public RouteRequest.Mode mode() {

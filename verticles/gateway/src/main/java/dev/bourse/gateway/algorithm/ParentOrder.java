@@ -19,6 +19,8 @@ public final class ParentOrder {
     private static final long ARRIVAL = 3 * SECOND;
     /** A slice that is later than this has met an outage. */
     private static final long LATE = 5 * SECOND;
+    /** An order that waits takes a step this often, to notice a mass cancel or a lost right. */
+    private static final long CHECK = 5 * SECOND;
 
     private static final int MAX_SWEEPS = 3;
 
@@ -103,9 +105,8 @@ public final class ParentOrder {
             long left = working.get().deadline() - now;
             return OptionalLong.of(now + (left > 0 ? Math.min(left, SECOND) : SECOND));
         }
-        return isOpen()
-                ? OptionalLong.of(status == Status.PAUSED ? terms.end() : Math.min(next, terms.end()))
-                : OptionalLong.empty();
+        long planned = status == Status.PAUSED ? terms.end() : Math.min(next, terms.end());
+        return isOpen() ? OptionalLong.of(Math.min(planned, now + CHECK)) : OptionalLong.empty();
     }
 
     /**

@@ -22,6 +22,9 @@ public final class Account {
     final TreeMap<Long, Order> orders = new TreeMap<>();
 
     final Map<String, Order> byClientOrderId = new HashMap<>();
+    /** The output of the latest mass cancel by instrument number, with 0 for all instruments. */
+    final TreeMap<Integer, Long> massCancels = new TreeMap<>();
+
     final EventRing events = new EventRing();
     Kyc kyc = Kyc.NONE;
     boolean killed;
@@ -83,6 +86,13 @@ public final class Account {
 
     public boolean isClosed() {
         return closed;
+    }
+
+    /** Whether all orders of the account or its firm in an instrument were cancelled after an output. */
+    public boolean massCancelledAfter(long sequence, ListedInstrument instrument) {
+        return massCancels.getOrDefault(0, 0L) > sequence
+                || massCancels.getOrDefault(instrument.id(), 0L) > sequence
+                || (firm != null && firm.massCancelledAfter(sequence, instrument));
     }
 
     /** The limits for all orders of the account. */

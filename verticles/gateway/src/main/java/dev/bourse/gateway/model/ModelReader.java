@@ -100,6 +100,9 @@ final class ModelReader {
         account.limits = new Limits(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
         account.forgotten = in.getLong();
         account.since = in.getLong();
+        for (int left = in.getInt("mass cancels", 0, MAX); left > 0; left--) {
+            account.massCancels.put(in.getInt("instrument", 0, MAX), in.getLong());
+        }
         for (int left = in.getInt("balances", 0, MAX); left > 0; left--) {
             Balance balance = account.balanceOf(known(model.assets, in.getInt("asset", 0, MAX)));
             balance.available = in.getLong();

@@ -106,6 +106,11 @@ final class ModelWriter {
         out.putLong(limits.maxDayLots());
         out.putLong(account.forgotten);
         out.putLong(account.since);
+        out.putLong(account.massCancels.size());
+        account.massCancels.forEach((instrument, sequence) -> {
+            out.putLong(instrument);
+            out.putLong(sequence);
+        });
         out.putLong(account.balances.size());
         account.balances.forEach((asset, balance) -> {
             out.putLong(asset);

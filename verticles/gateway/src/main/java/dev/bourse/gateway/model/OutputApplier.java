@@ -3,11 +3,13 @@ package dev.bourse.gateway.model;
 import dev.bourse.exchange.protocol.AccountClosedDecoder;
 import dev.bourse.exchange.protocol.AccountLimitsSetDecoder;
 import dev.bourse.exchange.protocol.AccountOpenedDecoder;
+import dev.bourse.exchange.protocol.AllCancelledDecoder;
 import dev.bourse.exchange.protocol.AllocatedDecoder;
 import dev.bourse.exchange.protocol.AllocationChangedDecoder;
 import dev.bourse.exchange.protocol.ApprovalLimitSetDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.CalendarSetDecoder;
+import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.DayEndedDecoder;
 import dev.bourse.exchange.protocol.DayOverriddenDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
@@ -84,6 +86,13 @@ final class OutputApplier implements OutputListener {
     @Override
     public void onOrderCancelled(OrderCancelledDecoder event) {
         orders.cancelled(event);
+    }
+
+    @Override
+    public void onAllCancelled(AllCancelledDecoder event) {
+        if (event.reason() != CancelReason.DISCONNECTED && event.reason() != CancelReason.INSTRUMENT) {
+            model.accountOf(event.accountId()).massCancels.put(event.instrumentId(), event.outputNumber());
+        }
     }
 
     @Override

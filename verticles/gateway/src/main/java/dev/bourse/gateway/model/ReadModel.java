@@ -31,7 +31,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  */
 public final class ReadModel implements ExchangeModel {
     /** The version of the format of {@link #save}. Increase it with every change of the format. */
-    public static final int LAYOUT = 8;
+    public static final int LAYOUT = 9;
 
     private final Bounds bounds;
     private final Consumer<AccountEvent> listener;

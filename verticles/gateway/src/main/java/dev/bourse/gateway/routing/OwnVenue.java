@@ -45,6 +45,7 @@ final class OwnVenue implements VenueConnector {
             RejectReason.PHASE_REFUSES_ORDERS,
             RejectReason.PHASE_REFUSES_ORDER_TYPE,
             RejectReason.ORDER_RATE,
+            RejectReason.FIRM_ORDER_RATE,
             RejectReason.PRICE_COLLAR);
 
     private final Commands commands = new Commands();

@@ -44,6 +44,7 @@ final class ParentJson {
         ParentOrder.Progress progress = order.progress();
         JsonObject json = visible(order)
                 .put("credential", instruction.owner().credential())
+                .put("sequence", instruction.owner().sequence())
                 .put("lotSize", instruction.lot().toPlainString())
                 .put(
                         "curve",
@@ -115,7 +116,8 @@ final class ParentJson {
                         json.getInteger("account"),
                         json.getString("user"),
                         json.getString("credential"),
-                        json.getString("clientOrderId", "")),
+                        json.getString("clientOrderId", ""),
+                        json.getLong("sequence")),
                 json.getString("symbol"),
                 json.getString("side").equals("buy"),
                 constant(json, "algorithm", Algorithm.class),

@@ -52,11 +52,13 @@ final class ParentRights {
         if (killed || account.isClosed()) {
             return Optional.of(killed ? ErrorCode.ACCOUNT_KILLED : ErrorCode.ACCOUNT_CLOSED);
         }
-        boolean delisted = model.get()
-                .instrument(order.symbol())
-                .map(ListedInstrument::isDelisted)
-                .orElse(true);
-        return delisted ? Optional.of(ErrorCode.INSTRUMENT_DELISTED) : Optional.empty();
+        ListedInstrument instrument = model.get().instrument(order.symbol()).orElse(null);
+        if (instrument == null || instrument.isDelisted()) {
+            return Optional.of(ErrorCode.INSTRUMENT_DELISTED);
+        }
+        return account.massCancelledAfter(owner.sequence(), instrument)
+                ? Optional.of(ErrorCode.MASS_CANCELLED)
+                : Optional.empty();
     }
 
     private boolean mayTrade(User user, ParentInstruction.Owner owner) {

@@ -105,6 +105,11 @@ final class ParentRunner {
     }
 
     private Future<Void> send(ParentStore.Stored stored, ParentOrder order, RoutingDecision decision) {
+        // Reading the books takes time, and brings the model up to date.
+        Optional<ErrorCode> refusal = objection.apply(order.instruction());
+        if (refusal.isPresent()) {
+            return cancel(stored.id(), refusal.get().word()).mapEmpty();
+        }
         long sequence = venues.model().applied();
         Optional<ParentStore.Sealed> record = order.decide(decision.children(), now(), sequence)
                 ? Optional.of(records.seal(stored.id(), order.progress().decisions(), decision, sequence))

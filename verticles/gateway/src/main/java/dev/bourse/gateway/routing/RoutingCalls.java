@@ -118,12 +118,17 @@ public final class RoutingCalls {
                 .map(book -> Reply.ok(VenueJson.book(symbol, book, depth)));
     }
 
+    /** Asks the exchange for its sequence, so that an earlier mass cancel at another gateway spares the order. */
     private Future<Reply> place(Request request) {
+        return execute(exchange.commands().tick()).compose(answer -> place(request, answer.lastOutput()));
+    }
+
+    private Future<Reply> place(Request request, long sequence) {
         Fields body = request.body();
         Principal caller = request.principal();
         String clientOrderId = body.has("clientOrderId") ? body.clientId("clientOrderId") : "";
         ParentInstruction.Owner owner = new ParentInstruction.Owner(
-                accounts.trading(request), caller.user(), caller.credential(), clientOrderId);
+                accounts.trading(request), caller.user(), caller.credential(), clientOrderId, sequence);
         ParentOrder order = ParentRequests.create(body, owner, instrument(body), now());
         ParentStore.Draft draft = new ParentStore.Draft(
                 owner.account(),
@@ -132,13 +137,10 @@ public final class RoutingCalls {
                 new TreeMap<>(body.all()).toString(),
                 ParentJson.write(order),
                 now());
-        return exchange.caughtUp()
-                .compose(current -> {
-                    rights.objection(order.instruction()).ifPresent(code -> {
-                        throw Problem.of(code);
-                    });
-                    return store.add(draft, maxOpen);
-                })
+        rights.objection(order.instruction()).ifPresent(code -> {
+            throw Problem.of(code);
+        });
+        return store.add(draft, maxOpen)
                 .compose(added -> added.repeated()
                         ? document(added.id()).map(json -> Reply.ok(json.put("repeated", true)))
                         : runner.hurry(added.id())

@@ -76,7 +76,7 @@ final class AlgorithmMarket {
     /** Starts an order with fields such as {@code side=buy quantity=5}. */
     void start(String fields) {
         ParentOrder order = ParentRequests.create(
-                fields(fields), new ParentInstruction.Owner(TRADER, "ann", "", ""), instrument(), now);
+                fields(fields), new ParentInstruction.Owner(TRADER, "ann", "", "", 0), instrument(), now);
         store.add(new ParentStore.Draft(TRADER, 0, "", "", ParentJson.write(order), now), 1);
         executions.clear();
         middles.clear();

@@ -4,6 +4,7 @@ import dev.bourse.exchange.protocol.AccountClosedEncoder;
 import dev.bourse.exchange.protocol.AccountLimitsSetEncoder;
 import dev.bourse.exchange.protocol.AccountOpenedEncoder;
 import dev.bourse.exchange.protocol.AllCancelledEncoder;
+import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.KillSwitchSetEncoder;
 import dev.bourse.exchange.protocol.Kyc;
@@ -97,7 +98,7 @@ final class AccountOutputs {
         numbering.send(KillSwitchSetEncoder.BLOCK_LENGTH);
     }
 
-    void allCancelled(int accountId, int instrumentId, long orders) {
+    void allCancelled(int accountId, int instrumentId, long orders, CancelReason reason) {
         allCancelled
                 .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
                 .outputNumber(numbering.next())
@@ -106,7 +107,8 @@ final class AccountOutputs {
                 .correlationId(numbering.correlationId)
                 .accountId(accountId)
                 .instrumentId(instrumentId)
-                .orders(orders);
+                .orders(orders)
+                .reason(reason);
         numbering.send(AllCancelledEncoder.BLOCK_LENGTH);
     }
 }

@@ -39,7 +39,7 @@ final class MassCancels {
         }
         if (reason == RejectReason.NULL_VAL) {
             long cancelled = cancel(account, instrumentId, CancelTimers.WHOLE_ACCOUNT, CancelReason.ACCOUNT);
-            outputs.allCancelled(accountId, subject.instrumentId, cancelled);
+            outputs.allCancelled(accountId, subject.instrumentId, cancelled, CancelReason.ACCOUNT);
         }
         return reason;
     }
@@ -51,7 +51,7 @@ final class MassCancels {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
         state.settlement.begin(instrument);
-        outputs.allCancelled(0, instrument.id, instrument.book.cancelAll());
+        outputs.allCancelled(0, instrument.id, instrument.book.cancelAll(), CancelReason.INSTRUMENT);
         return RejectReason.NULL_VAL;
     }
 
@@ -70,7 +70,7 @@ final class MassCancels {
             outputs.killSwitchSet(accountId, engaged);
             if (engaged) {
                 long cancelled = cancel(account, ANY_INSTRUMENT, CancelTimers.WHOLE_ACCOUNT, CancelReason.KILL_SWITCH);
-                outputs.allCancelled(accountId, 0, cancelled);
+                outputs.allCancelled(accountId, 0, cancelled, CancelReason.KILL_SWITCH);
             }
         }
         return reason;
@@ -81,7 +81,7 @@ final class MassCancels {
         CancelReason reason =
                 connectionId == CancelTimers.WHOLE_ACCOUNT ? CancelReason.DEAD_MANS_SWITCH : CancelReason.DISCONNECTED;
         outputs.allCancelled(
-                accountId, 0, cancel(state.accounts.find(accountId), ANY_INSTRUMENT, connectionId, reason));
+                accountId, 0, cancel(state.accounts.find(accountId), ANY_INSTRUMENT, connectionId, reason), reason);
     }
 
     /** Cancels the orders that expire at or before a time, earliest first. */

@@ -81,7 +81,7 @@ class FirmsTest {
         List.of(ALICE, ADA, BLOCK).forEach(account -> exchange.buy(account, 1, 90));
 
         assertThat(exchange.send(w -> w.setKillSwitch(1, NORTH, Flag.YES)).getLast())
-                .endsWith("orders=2");
+                .contains("orders=2 ");
 
         assertThat(List.of(
                         reason(exchange.buy(ADA, 1, 90)),
@@ -99,7 +99,7 @@ class FirmsTest {
 
         exchange.now += 1_000;
 
-        assertThat(exchange.tick().getLast()).endsWith("orders=2");
+        assertThat(exchange.tick().getLast()).contains("orders=2 ");
     }
 
     @Test

@@ -201,7 +201,7 @@ class RiskTest {
         assertThat(outputs.get(0)).isEqualTo("KillSwitchSet accountId=1 engaged=YES");
         assertThat(outputs.get(1)).contains(" orderId=" + second).endsWith("reason=KILL_SWITCH");
         assertThat(outputs.get(2)).contains(" orderId=" + first).endsWith("reason=KILL_SWITCH");
-        assertThat(outputs.get(3)).isEqualTo("AllCancelled accountId=1 instrumentId=0 orders=2");
+        assertThat(outputs.get(3)).isEqualTo("AllCancelled accountId=1 instrumentId=0 orders=2 reason=KILL_SWITCH");
         assertThat(exchange.held(ALICE, USD)).isZero();
         assertThat(reason(exchange.buy(ALICE, 1, 100))).isEqualTo("ACCOUNT_KILLED");
         assertThat(reason(exchange.send(w -> w.withdraw(0, ALICE, USD, 1, 999))))
