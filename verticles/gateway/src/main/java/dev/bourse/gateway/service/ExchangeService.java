@@ -27,7 +27,6 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -54,8 +53,7 @@ public final class ExchangeService implements Outputs.Consumer {
     private volatile ReadModel model;
     private LastOutput last = new LastOutput();
     private final Commands commands = new Commands();
-    private final PriorityQueue<Waiter> waiting =
-            new PriorityQueue<>((left, right) -> Long.compare(left.number, right.number));
+    private final OutputWaiters waiting = new OutputWaiters();
     private final Queue<Consumer<AccountEvent>> listeners = new ArrayDeque<>();
     private final Queue<NumberedOutputConsumer> followers = new ArrayDeque<>();
     private final Queue<Runnable> replaced = new ArrayDeque<>();
@@ -76,8 +74,6 @@ public final class ExchangeService implements Outputs.Consumer {
      * @param bounds how much history the model stores
      */
     public record Limits(int maxInFlight, Duration timeout, ReadModel.Bounds bounds) {}
-
-    private record Waiter(long number, Promise<Void> reached) {}
 
     public ExchangeService(Context context, Vertx vertx, Exchange exchange, Limits limits, Telemetry telemetry) {
         this.context = context;
@@ -197,9 +193,9 @@ public final class ExchangeService implements Outputs.Consumer {
         });
     }
 
-    /** Waits until the model has an output. */
+    /** Waits until the model has an output. Callers that wait for the same one continue in their order. */
     public Future<Void> reached(long number) {
-        if (model.applied() >= number) {
+        if (model.applied() >= number && !waiting.hasAnyUpTo(number)) {
             return Future.succeededFuture();
         }
         if (waiting.size() >= limits.maxInFlight()) {
@@ -207,8 +203,7 @@ public final class ExchangeService implements Outputs.Consumer {
             return Future.failedFuture(ExchangeProblems.behind());
         }
         Promise<Void> promise = Promise.promise();
-        Waiter entry = new Waiter(number, promise);
-        waiting.add(entry);
+        OutputWaiters.Waiter entry = waiting.add(number, promise::tryComplete);
         long timer = vertx.setTimer(limits.timeout().toMillis(), fired -> {
             waiting.remove(entry);
             promise.tryFail(ExchangeProblems.behind());
@@ -263,7 +258,7 @@ public final class ExchangeService implements Outputs.Consumer {
         }
         last.take(number, buffer, offset, length);
         followers.forEach(follower -> follower.onOutput(number, buffer, offset, length));
-        wake(number);
+        waiting.wake(number);
     }
 
     private void adopt(ReadModel fresh) {
@@ -274,13 +269,7 @@ public final class ExchangeService implements Outputs.Consumer {
         if (wasUsed) {
             replaced.forEach(Runnable::run);
         }
-        wake(fresh.applied());
-    }
-
-    private void wake(long number) {
-        while (!waiting.isEmpty() && waiting.peek().number() <= number) {
-            waiting.remove().reached().tryComplete();
-        }
+        waiting.wake(fresh.applied());
     }
 
     @Override
