@@ -76,12 +76,26 @@ class FixSessionsIT {
 
     @Test
     void aKeyThatOnlyReadsCannotTrade() throws IOException {
-        JsonObject key = venue.call(
-                buyer.token(), "POST", "/v1/key", JsonObject.of("label", "r", "scopes", JsonArray.of("read")));
-        try (FixWire reader = new FixWire(new Member("", "", key.getString("key"), key.getString("secret"), 0))) {
+        try (FixWire reader = withScope("read")) {
             reader.logOn(venue.port(), "");
 
             assertThat(reader.send(buy("a")).expect("150=8")).contains("58=scope-missing");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"read", "withdraw"})
+    void aKeyThatCannotTradeGetsNeitherTheSessionNorTheReportsOfOneThatCan(String scope) throws IOException {
+        wire.logOn(venue.port(), "");
+        int number = FixFrames.numberOf(wire.send(buy("a")).expect("150=0"));
+        wire.close();
+        try (FixWire weaker = withScope(scope)) {
+            weaker.logOn(venue.port(), "|141=Y");
+            weaker.expectNothing();
+
+            wire.logOn(venue.port(), "");
+
+            wire.send("35=2|16=0|7=" + number).expect("43=Y|11=a|150=0");
         }
     }
 
@@ -200,6 +214,19 @@ class FixSessionsIT {
     }
 
     @Test
+    void aRiskManagerCancelsTheOrdersOfTheFirmButCannotTrade() throws IOException {
+        int firm = venue.operate("PUT", "/v1/firms", JsonObject.of("name", "South", "maxAccounts", 1))
+                .getInteger("firm");
+        try (FixWire risk = new FixWire(venue.memberOf(firm, "risk"))) {
+            risk.logOn(venue.port(), "");
+
+            risk.send("35=q|11=a|530=7|1=" + firm + TIME).expect("35=r|531=7");
+            risk.send("35=q|11=b|530=7|1=" + buyer.account() + TIME).expect("35=r|531=0");
+            assertThat(risk.send(buy("c") + "|1=" + firm).expect("150=8")).contains("58=firm-right-missing");
+        }
+    }
+
+    @Test
     void aLongResendHasEachReportOnceAndInOrder() throws IOException {
         wire.logOn(venue.port(), "");
         List<String> reports = new ArrayList<>();
@@ -249,6 +276,12 @@ class FixSessionsIT {
         } finally {
             venue.limitKeysTo(500);
         }
+    }
+
+    private FixWire withScope(String scope) {
+        JsonObject key = venue.call(
+                buyer.token(), "POST", "/v1/key", JsonObject.of("label", scope, "scopes", JsonArray.of(scope)));
+        return new FixWire(new Member("", "", key.getString("key"), key.getString("secret"), 0));
     }
 
     private String buy(String id) {

@@ -18,6 +18,9 @@ public interface OrderClient {
     /** The account for which the client trades, or a thrown {@code Problem}. 0 names its own. */
     int tradingAccount(int named);
 
+    /** As {@link #tradingAccount}, for the right to cancel. Risk managers have only that one. */
+    int cancellingAccount(int named);
+
     /** Whether the client may see the orders of an account. */
     boolean mayRead(int account);
 

@@ -126,6 +126,9 @@ record OrderFields(Message message) {
 
     /** Ticks or lots, or the null value of commands if the field is missing. */
     long steps(String name, int tag, Step step) {
+        if (text(tag).length() == MAX_TEXT_LENGTH) {
+            throw invalid(name, tag, "fewer than " + MAX_TEXT_LENGTH + " characters");
+        }
         try {
             return has(tag) ? step.count(name, new BigDecimal(text(tag))) : PlaceOrderEncoder.priceNullValue();
         } catch (NumberFormatException | Problem other) {

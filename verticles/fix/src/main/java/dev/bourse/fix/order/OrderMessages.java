@@ -134,7 +134,11 @@ public final class OrderMessages {
             client.admit(kind == Kind.CANCEL ? Call.CANCEL_ORDER : Call.REPLACE_ORDER);
             String clientId = unusedId(fields);
             OrderIdentity order = known == null ? pendingOrder(named) : known.identity;
-            client.tradingAccount(order.account());
+            if (kind == Kind.CANCEL) {
+                client.cancellingAccount(order.account());
+            } else {
+                client.tradingAccount(order.account());
+            }
             if (known != null && !known.isOpen()) {
                 throw Problem.of(ErrorCode.UNKNOWN_ORDER, "The order " + known.id + " has ended");
             }
@@ -191,7 +195,7 @@ public final class OrderMessages {
             if (fields.has(OrderCodes.SIDE)) {
                 throw fields.invalid("Side", OrderCodes.SIDE, "only mass cancels of both sides");
             }
-            int account = client.tradingAccount(fields.account());
+            int account = client.cancellingAccount(fields.account());
             int instrument = switch (scope) {
                 case MassCancelRequestType.CANCEL_ALL_ORDERS -> 0;
                 case MassCancelRequestType.CANCEL_ORDERS_FOR_A_SECURITY ->

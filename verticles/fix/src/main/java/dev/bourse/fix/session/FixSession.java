@@ -210,7 +210,7 @@ final class FixSession implements Counterparty, SessionEngine.Listener, GroupCom
 
     @Override
     public void onLost(String why) {
-        LOG.warn("disconnecting the FIX session {} of {}: {}", logon.name(), principal.user(), why);
+        LOG.warn("disconnecting the FIX session {} of {}: {}", logon.name(principal), principal.user(), why);
         onEnd();
         release();
         connection.abort();

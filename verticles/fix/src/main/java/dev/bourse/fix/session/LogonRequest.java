@@ -1,6 +1,8 @@
 package dev.bourse.fix.session;
 
 import dev.bourse.fix.message.FixFrames;
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.access.Scope;
 import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
 import java.util.Optional;
@@ -85,9 +87,18 @@ record LogonRequest(SessionID id, Message message, boolean dropCopy) {
     }
 
     /** Tells the session from the others of its user. */
-    String name() {
+    String name(Principal principal) {
         return String.join(" ", id.getBeginString(), id.getTargetCompID(), id.getSenderCompID())
-                + (copiedAccount() == 0 ? "" : " " + copiedAccount());
+                + (copiedAccount() == 0 ? "" : " " + copiedAccount())
+                + (dropCopy ? "" : restriction(principal));
+    }
+
+    /** A weaker key must not take over a session, reset it or read its stored messages. */
+    private static String restriction(Principal principal) {
+        if (principal.scopes().contains(Scope.TRADE)) {
+            return "";
+        }
+        return principal.scopes().contains(Scope.READ) ? " read" : " market";
     }
 
     /** The account or the firm to which a drop copy is limited, or 0. */

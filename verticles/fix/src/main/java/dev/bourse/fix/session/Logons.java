@@ -91,7 +91,7 @@ final class Logons {
     }
 
     private Future<Void> open(FixSocket connection, LogonRequest logon, Principal principal) {
-        String key = principal.user() + " " + logon.name();
+        String key = principal.user() + " " + logon.name(principal);
         FixSession previous = sessions.get(key);
         if ((previous != null && !previous.hasEnded()) || !opening.add(key)) {
             return Future.failedFuture("the session has another connection");
@@ -104,7 +104,7 @@ final class Logons {
                         : host.tables()
                                 .claim(
                                         principal.user(),
-                                        logon.name(),
+                                        logon.name(principal),
                                         host.options().maxSessionsOfUser()))
                 .compose(position -> host.gateway()
                         .exchange()
@@ -122,7 +122,7 @@ final class Logons {
                     host.gateway()
                             .entrance()
                             .audit()
-                            .recordLogon(principal, connection.address, "fixLogon", logon.name());
+                            .recordLogon(principal, connection.address, "fixLogon", logon.name(principal));
                     session.start(unconfirmed);
                 })
                 .mapEmpty();

@@ -73,6 +73,11 @@ final class SessionRights implements OrderClient {
     }
 
     @Override
+    public int cancellingAccount(int named) {
+        return gateway.accounts().cancelling(principal, named);
+    }
+
+    @Override
     public int tradingAccount(int named) {
         return gateway.accounts().trading(principal, named);
     }

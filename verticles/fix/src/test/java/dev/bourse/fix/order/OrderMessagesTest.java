@@ -33,6 +33,13 @@ class OrderMessagesTest {
     }
 
     @Test
+    void aNumberThatIsTooLongIsRejectedAndNotCut() {
+        session.receive(BUY + "|38=" + "0".repeat(63) + "10");
+
+        expect("11=a|150=8");
+    }
+
+    @Test
     void aClientNeedNotWaitForAReportToChangeAnOrder() {
         session.receive(BUY);
         session.receive("35=H|11=a");

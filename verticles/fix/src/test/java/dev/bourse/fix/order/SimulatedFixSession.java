@@ -193,6 +193,11 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
     public void admit(Call call) {}
 
     @Override
+    public int cancellingAccount(int named) {
+        return 1;
+    }
+
+    @Override
     public int tradingAccount(int named) {
         return 1;
     }

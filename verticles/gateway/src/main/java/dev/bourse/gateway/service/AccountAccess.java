@@ -77,6 +77,11 @@ public final class AccountAccess {
         return named(request, request.body(), FirmRight.TRADE);
     }
 
+    /** The named account, or the caller's only one for 0. Fails if the caller may not cancel its orders. */
+    public int cancelling(Principal principal, int named) {
+        return require(principal, FirmRight.CANCEL, named == 0 ? only(principal) : named);
+    }
+
     /** The account in some fields of a request or in its parameters, otherwise the caller's only one. */
     int named(Request request, Fields fields, FirmRight right) {
         Fields naming = fields.has("account") ? fields : request.parameters();
