@@ -82,6 +82,23 @@ class ScriptIT {
                         + " ~/.sdkman, ~/.jdks or the PATH; install one, or point JAVA_HOME to it");
     }
 
+    @Test
+    void theTrainingOfAnAotCacheDoesNotGetTheSettingsOfTheUser(@TempDir Path folder) throws Exception {
+        String training = """
+            eval "$(sed -n '/^make_aot_cache()/,/^}/p' "$0")"
+            sleep() { :; }
+            flock() { :; }
+            is_aot_cache() { false; }
+            train() { echo "archive=$BOURSE_EXCHANGE_ARCHIVE config=$BOURSE_CONFIG"; exit; }
+            make_aot_cache "$1/cache" train
+            """;
+        Map<String, String> settings = Map.of("BOURSE_EXCHANGE_ARCHIVE", "/backup", "BOURSE_CONFIG", "/settings");
+
+        Command.Result result = Command.run(settings, "bash", "-c", training, Command.script(), folder.toString());
+
+        assertThat(result.out()).containsExactly("archive= config=");
+    }
+
     /** Returns a copy of the script that finds no JDK. */
     private static Path withoutJdk(Path folder) throws IOException {
         String script = Files.readString(Path.of(Command.script())).replace("JAVA_VERSION=\"25", "JAVA_VERSION=\"none");
