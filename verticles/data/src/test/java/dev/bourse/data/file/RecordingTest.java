@@ -301,6 +301,18 @@ final class RecordingTest {
                         "2025-03-04T11:00:05.400Z ABC 4 1");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"\n@,1,1\r\n@,2,1\n", "\r\n@,1,1\n@,2,1\r\n", "\n@,1,1,,,,\n@,2,1\n", "\r\n@,1,1,\n@,2,1,,\r\n"})
+    void noRowIsLostOrRepeatedWhereDuckDbTakesOver(String plain) throws IOException {
+        Reading reading = read("", (HEADER.strip() + plain + "@,\"3\",1\n@,4,1\r\n@,5,1\n").replace("@", AT));
+
+        assertThat(reading.ticks)
+                .map(tick -> tick.replace(AT + " ABC ", ""))
+                .containsExactly("1 1", "2 1", "3 1", "4 1", "5 1");
+        assertThat(reading.rejects).isEmpty();
+    }
+
     @Test
     void twoSpacesAlignColumnsUnlessTheyAreAnEmptyCell() throws IOException {
         assertThat(read("", "  time  price size\n@   10.5    2\n@      9  300\n".replace("@", AT)).ticks)
