@@ -28,12 +28,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Real Redis servers fail under load. The analysis must go on without them. Afterwards, Redis must have exactly the
  * live state and the newest signal of each instrument.
  */
 class CacheIT {
+    private static final Logger LOG = LoggerFactory.getLogger(CacheIT.class);
     private static final int INSTRUMENTS = 24;
 
     private final TestCluster cluster = TestNode.cluster().with("cluster.partitions", "4");
@@ -73,16 +76,18 @@ class CacheIT {
             assertSame(cache);
 
             servers.killSentinel(0);
-            servers.master().kill();
-            sendAndAwaitStates();
-            assertSame(cache);
+            assertSameAfter("the kill of the master and a Sentinel", cache, () -> {
+                servers.master().kill();
+                sendAndAwaitStates();
+            });
 
             // The former master returns as a replica, and is promoted again.
             servers.master().start();
             cache.awaitReplica();
-            servers.replica().kill();
-            sendAndAwaitStates();
-            assertSame(cache);
+            assertSameAfter("the kill of the second master", cache, () -> {
+                servers.replica().kill();
+                sendAndAwaitStates();
+            });
         }
     }
 
@@ -97,8 +102,7 @@ class CacheIT {
 
             redis.kill();
             sendAndAwaitStates();
-            redis.start();
-            assertSame(cache);
+            assertSameAfter("the start of an empty Redis", cache, redis::start);
         }
     }
 
@@ -113,8 +117,7 @@ class CacheIT {
 
             network.cut();
             sendAndAwaitStates();
-            network.restore();
-            assertSame(cache);
+            assertSameAfter("the return of the network", cache, network::restore);
         }
     }
 
@@ -130,8 +133,7 @@ class CacheIT {
             long before = failures(owner);
             sendAndAwaitStates();
             Eventually.equal(true, () -> failures(owner) > before);
-            signal(redis, "CONT");
-            assertSame(cache);
+            assertSameAfter("the end of the pause", cache, () -> signal(redis, "CONT"));
         }
     }
 
@@ -147,9 +149,10 @@ class CacheIT {
 
             Eventually.equal(true, () -> node.hazelcast().getPartitionService().isClusterSafe());
             running.remove(first);
-            first.kill();
-            sendAndAwaitStates();
-            assertSame(cache);
+            assertSameAfter("the kill of the owner", cache, () -> {
+                first.kill();
+                sendAndAwaitStates();
+            });
             Eventually.equal(Map.of(), () -> CacheReader.differences(signals.bySymbol(), messages));
         }
     }
@@ -174,6 +177,14 @@ class CacheIT {
                     true,
                     () -> LiveStates.batch(node, number) >= data.sent(number).size());
         }
+    }
+
+    /** The time depends on the machine, so it is only logged. Tests show no level below that of warnings. */
+    private void assertSameAfter(String name, CacheReader cache, Runnable event) {
+        long began = System.nanoTime();
+        event.run();
+        assertSame(cache);
+        LOG.warn("the cache equals the live state {} ms after {}", (System.nanoTime() - began) / 1_000_000, name);
     }
 
     private void assertSame(CacheReader cache) {
