@@ -3,6 +3,7 @@ package dev.bourse.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.client.NodePorts;
+import dev.bourse.shared.cluster.Eventually;
 import dev.bourse.shared.process.FreePorts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -11,7 +12,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,7 +23,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stops and starts the whole process of {@code ./bourse run} in one folder. */
+/** Stops and starts the whole process of {@code ./bourse run} in one folder, and restores a moment of it. */
 class RestartIT {
     private static final int STOCKS = 5;
 
@@ -93,6 +96,24 @@ class RestartIT {
             return answers;
         }
 
+        List<JsonObject> trades(String symbol) throws IOException, InterruptedException {
+            return get("/v1/marketdata/trades?symbol=" + symbol).getJsonArray("trades", new JsonArray()).stream()
+                    .map(JsonObject.class::cast)
+                    .toList();
+        }
+
+        /** Waits for trades that are older than the newest one. */
+        List<JsonObject> pastTrades(String symbol) throws IOException, InterruptedException {
+            List<JsonObject> past = List.of();
+            while (past.isEmpty()) {
+                List<JsonObject> all = trades(symbol);
+                past = all.stream()
+                        .filter(trade -> trade.getLong("time") < all.getLast().getLong("time"))
+                        .toList();
+            }
+            return past;
+        }
+
         /** The stocks. The index changes with the time. */
         private List<String> symbols() throws IOException, InterruptedException {
             return get("/v1/analysis/instruments").getJsonArray("instruments", new JsonArray()).stream()
@@ -117,8 +138,10 @@ class RestartIT {
     }
 
     @Test
-    void chartsSignalsAndStatesAreTheSameAfterAStopAndAfterACrash() throws Exception {
+    void chartsSignalsAndStatesAreTheSameAfterAStopAndAfterACrashAndThePastCanBeRestored() throws Exception {
         Map<String, JsonObject> first;
+        String stock;
+        List<JsonObject> past;
         try (Running trading = start(100)) {
             first = trading.answers();
             while (first.size() < STOCKS
@@ -127,6 +150,8 @@ class RestartIT {
                                     .isEmpty())) {
                 first = trading.answers();
             }
+            stock = first.keySet().iterator().next();
+            past = trading.pastTrades(stock);
             trading.stop();
         }
         Map<String, JsonObject> stopped;
@@ -139,20 +164,39 @@ class RestartIT {
                     .as("signals of %s before and after the stop", symbol)
                     .containsAll(Objects.requireNonNull(first.get(symbol)).getJsonArray("signals"));
         }
-        try (Running restarted = start(0)) {
+        Path archive = folder.resolve("backup");
+        try (Running restarted = start(0, "--exchange.archive=" + archive, "--exchange.archive-interval=2s")) {
             assertThat(restarted.finalAnswers()).isEqualTo(stopped);
+            // This file is archived last.
+            Eventually.equal(true, () -> Files.exists(archive.resolve("cluster/recording.log")));
             restarted.stop();
+        }
+        assertRestored(archive, stock, past);
+    }
+
+    private void assertRestored(Path archive, String stock, List<JsonObject> past)
+            throws IOException, InterruptedException {
+        StandaloneProcess started =
+                StandaloneProcess.restore(folder, archive, past.getLast().getLong("time"));
+        try (Running restored = new Running(started.process(), started.page())) {
+            List<JsonObject> trades = restored.trades(stock);
+            while (trades.isEmpty()
+                    || trades.getLast().getLong("sequence") < past.getLast().getLong("sequence")) {
+                trades = restored.trades(stock);
+            }
+            assertThat(trades).endsWith(past.toArray(JsonObject[]::new));
+            restored.kill();
         }
     }
 
-    private Running start(int rate) throws IOException {
-        StandaloneProcess started = StandaloneProcess.start(
-                folder,
-                exchangePort,
+    private Running start(int rate, String... more) throws IOException {
+        List<String> settings = new ArrayList<>(List.of(
                 "--participants.stocks=" + STOCKS,
                 "--participants.rate=" + rate,
                 // The test polls without a pause.
-                "--marketdata.max-requests=1000000");
+                "--marketdata.max-requests=1000000"));
+        settings.addAll(List.of(more));
+        StandaloneProcess started = StandaloneProcess.start(folder, exchangePort, settings.toArray(String[]::new));
         return new Running(started.process(), started.page());
     }
 }

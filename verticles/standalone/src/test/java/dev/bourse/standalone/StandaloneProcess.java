@@ -4,6 +4,7 @@ import dev.bourse.shared.process.ChildProcess;
 import dev.bourse.shared.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -26,10 +27,22 @@ record StandaloneProcess(Process process, String page, List<String> printed) {
 
     /** Starts the process in a folder, and returns when it is ready. */
     static StandaloneProcess start(Path folder, int exchangePort, String... settings) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("--exchange.port=" + exchangePort));
+        SERVERS.forEach(server -> arguments.add("--" + server + ".port=0"));
+        arguments.addAll(List.of(settings));
+        return launch(folder, arguments);
+    }
+
+    /** Starts {@code ./bourse restore --at}, and returns when it shows the moment. */
+    static StandaloneProcess restore(Path folder, Path archive, long micros) throws IOException {
+        return launch(
+                folder, List.of("restore", "--at=" + micros, "--archive=" + archive, "--to=restored", "--web.port=0"));
+    }
+
+    private static StandaloneProcess launch(Path folder, List<String> arguments) throws IOException {
         List<String> command = JavaCommand.of(StandaloneApplication.class, JavaCommand.quick("-Xmx1g"));
-        command.addAll(List.of("--node.supervised=true", "--exchange.port=" + exchangePort));
-        SERVERS.forEach(server -> command.add("--" + server + ".port=0"));
-        command.addAll(List.of(settings));
+        command.addAll(arguments);
+        command.add("--node.supervised=true");
         ProcessBuilder builder = Command.prepare(Map.of(), command.toArray(String[]::new));
         CompletableFuture<String> page = new CompletableFuture<>();
         List<String> printed = new CopyOnWriteArrayList<>();

@@ -156,6 +156,7 @@ record RestoreOptions(
             all.put(group + ".host", "127.0.0.1");
             all.put(group + ".port", group.equals("web") ? "8180" : "0");
         }
+        all.put("cluster.partitions", "8");
         all.put("marketdata.folder", folder.resolve("marketdata").toString());
         all.put("marketdata.snapshot-interval", "0s");
         all.put("analytics.snapshot-interval", "0s");
