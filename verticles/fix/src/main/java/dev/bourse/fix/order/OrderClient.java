@@ -15,6 +15,9 @@ public interface OrderClient {
     /** Throws a {@code Problem} if the client may not make a call now. */
     void admit(Call call);
 
+    /** Counts the reports of a mass status. Throws a problem if earlier ones had too many. */
+    void admitStatusReports(int count);
+
     /** The account for which the client trades, or a thrown {@code Problem}. 0 names its own. */
     int tradingAccount(int named);
 

@@ -43,6 +43,7 @@ record StatusRequests(OrderClient client, SessionOrders orders, OrderReports rep
     void ofAll(OrderFields fields) {
         client.admit(Call.ORDERS);
         List<SessionOrder> open = selected(fields);
+        client.admitStatusReports(open.size());
         if (open.isEmpty()) {
             sendPart(unknown(fields, "The session has no such open orders"), fields, 0, true);
         }

@@ -7,13 +7,18 @@ import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.service.CancelOnDisconnect;
+import dev.bourse.shared.http.limit.TokenBucket;
+import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.shared.time.Clock;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the gateway what the client of a session may do, for each message anew. Runs on the gateway's context. */
 final class SessionRights implements OrderClient {
     /** Each rejection is stored, so a client must not cause any number of them. */
     private static final int MAX_LIMITED_A_SECOND = 5_000;
+    /** Status reports are stored too. They have a limit of their own, so that cancels never wait for it. */
+    private static final int STATUS_REPORTS_A_SECOND = 1_000;
 
     private final GatewayParts gateway;
     private final FixSession session;
@@ -21,6 +26,8 @@ final class SessionRights implements OrderClient {
     private final int copied;
     private final long cancelSeconds;
     private final CancelOnDisconnect cancellation;
+    private final Clock clock;
+    private final TokenBucket statusReports;
     private @Nullable Problem limit;
     private int limited;
     private long second;
@@ -33,6 +40,8 @@ final class SessionRights implements OrderClient {
         cancelSeconds =
                 logon.cancelsOnDisconnect() ? host.options().cancelTimeout().toSeconds() : 0;
         cancellation = new CancelOnDisconnect(gateway.exchange(), host.clock());
+        clock = host.clock();
+        statusReports = new TokenBucket(STATUS_REPORTS_A_SECOND, STATUS_REPORTS_A_SECOND, clock.nanos());
     }
 
     /** Counts a message of any type. Returns false if the client ignores the rate limit. */
@@ -70,6 +79,16 @@ final class SessionRights implements OrderClient {
     public void admit(Call call) {
         admit();
         call.check(principal);
+    }
+
+    @Override
+    public void admitStatusReports(int count) {
+        if (statusReports.take(clock.nanos()) > 0) {
+            throw Problem.of(
+                    ErrorCode.TOO_MANY_REQUESTS,
+                    "A session may request " + STATUS_REPORTS_A_SECOND + " status reports a second on average");
+        }
+        statusReports.charge(count);
     }
 
     @Override

@@ -221,4 +221,7 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
     public void send(FixBody message) {
         unstored.add(frames.frame(message, 1, nowMillis));
     }
+
+    @Override
+    public void admitStatusReports(int count) {}
 }
