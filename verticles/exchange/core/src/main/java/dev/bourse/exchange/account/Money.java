@@ -81,9 +81,12 @@ public final class Money {
      * whole.
      */
     public static long share(long amount, long part, long whole) {
-        // Long division, because the product can have 124 bits.
         long remainder = Math.multiplyHigh(amount, part);
         long low = amount * part;
+        if (remainder == 0) {
+            return Long.divideUnsigned(low, whole);
+        }
+        // Long division, because the product can have 124 bits.
         long quotient = 0;
         for (int bit = Long.SIZE - 1; bit >= 0; bit--) {
             remainder = (remainder << 1) | ((low >>> bit) & 1);

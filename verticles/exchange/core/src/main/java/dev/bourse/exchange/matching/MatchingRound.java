@@ -2,6 +2,8 @@ package dev.bourse.exchange.matching;
 
 import static dev.bourse.exchange.matching.OrderStore.OPEN;
 
+import dev.bourse.exchange.account.Money;
+
 /**
  * Divides a quantity among the orders of a price level by a {@link MatchingPolicy}, and hands out one share after the
  * other. A round only counts the quantity that is displayed at its start, so the next part of an iceberg order takes
@@ -107,31 +109,12 @@ final class MatchingRound {
     private void divide(long displayed) {
         long remainder = left;
         for (int i = 0; i < count; i++) {
-            values[i] = proportion(values[i], left, displayed);
+            values[i] = Money.share(values[i], left, displayed);
             remainder -= values[i];
         }
         for (int i = 0; i < remainder; i++) {
             values[i]++;
         }
-    }
-
-    /** Returns {@code lots * part / whole} rounded down, for {@code part < whole <= 2^62}. */
-    private static long proportion(long lots, long part, long whole) {
-        long remainder = Math.multiplyHigh(lots, part);
-        long low = lots * part;
-        if (remainder == 0) {
-            return Long.divideUnsigned(low, whole);
-        }
-        // Long division of the 128-bit product, because BigInteger would allocate.
-        long quotient = 0;
-        for (int bit = Long.SIZE - 1; bit >= 0; bit--) {
-            remainder = (remainder << 1) | ((low >>> bit) & 1);
-            if (remainder >= whole) {
-                remainder -= whole;
-                quotient |= 1L << bit;
-            }
-        }
-        return quotient;
     }
 
     private void rank() {
