@@ -1,10 +1,12 @@
 package dev.bourse.shared.http;
 
 import dev.bourse.shared.config.Settings;
+import io.vertx.core.net.ClientSSLOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,6 +19,8 @@ import java.util.regex.Pattern;
 public record Origin(String text) {
     private static final Pattern FORMAT =
             Pattern.compile("(https?)://([a-z0-9_](?:[a-z0-9._-]*[a-z0-9_])?|\\[[0-9a-f:.]+])(?::(\\d{1,5}))?");
+
+    private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "[::1]");
 
     /** Parses an origin. Empty if no browser can send it, for example because it has a path or a wildcard. */
     public static Optional<Origin> of(String text) {
@@ -55,6 +59,15 @@ public record Origin(String text) {
             }
         }
         return List.copyOf(origins);
+    }
+
+    /**
+     * The TLS options of a client of this server. They verify its certificate and name, except on loopback. A
+     * certificate rarely contains that address, and only this machine can answer there.
+     */
+    public ClientSSLOptions clientTls() {
+        boolean local = LOOPBACK.contains(FORMAT.matcher(text).replaceFirst("$2"));
+        return new ClientSSLOptions().setTrustAll(local).setHostnameVerificationAlgorithm(local ? "" : "HTTPS");
     }
 
     @Override

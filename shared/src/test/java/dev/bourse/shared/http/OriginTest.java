@@ -58,4 +58,13 @@ class OriginTest {
                 .anyMatch(fault -> fault.contains("'*'"))
                 .anyMatch(fault -> fault.contains("'b.example'"));
     }
+
+    @Test
+    void clientsVerifyCertificatesExceptOnLoopback() {
+        var remote = Origin.parse("https://localhost.example.org:8443").clientTls();
+
+        assertThat(remote.isTrustAll()).isFalse();
+        assertThat(remote.getHostnameVerificationAlgorithm()).isEqualTo("HTTPS");
+        assertThat(Origin.parse("https://[::1]:8443").clientTls().isTrustAll()).isTrue();
+    }
 }

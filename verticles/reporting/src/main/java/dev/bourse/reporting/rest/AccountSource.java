@@ -33,8 +33,7 @@ public interface AccountSource {
      */
     static AccountSource of(Vertx vertx, Supplier<Optional<Origin>> gateway) {
         int timeoutMillis = 2_000;
-        HttpClientAgent http = vertx.createHttpClient(
-                new HttpClientOptions().setTrustAll(true).setVerifyHost(false).setConnectTimeout(timeoutMillis));
+        HttpClientAgent http = vertx.createHttpClient(new HttpClientOptions().setConnectTimeout(timeoutMillis));
         return (authorization, wanted) -> {
             String query = wanted.isPresent() ? "?account=" + wanted.getAsInt() : "";
             Optional<Origin> origin = gateway.get();
@@ -44,6 +43,7 @@ public interface AccountSource {
             return http.request(new RequestOptions()
                             .setMethod(HttpMethod.GET)
                             .setAbsoluteURI(origin.get().text() + "/v1/account" + query)
+                            .setSslOptions(origin.get().clientTls())
                             .setTimeout(timeoutMillis)
                             .putHeader(HttpHeaders.AUTHORIZATION, authorization))
                     .compose(request -> request.send())

@@ -15,7 +15,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -37,8 +36,6 @@ public final class ApiProxy {
 
     /** Shorter than the time after which any group closes an idle connection. */
     private static final int KEEP_ALIVE_SECONDS = 10;
-
-    private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "[::1]");
 
     private static final MediaType PROBLEM = MediaType.parse("application/problem+json");
 
@@ -90,17 +87,14 @@ public final class ApiProxy {
     }
 
     private Future<HttpClientRequest> request(Upstream upstream, ProxyContext proxied) {
-        URI address = URI.create(upstreams.origin(upstream).map(Origin::text).orElseThrow());
+        Origin origin = upstreams.origin(upstream).orElseThrow();
+        URI address = URI.create(origin.text());
         boolean encrypted = address.getScheme().equals("https");
-        // A certificate rarely contains the loopback address, and only this machine can answer there.
-        boolean local = LOOPBACK.contains(address.getHost());
         RequestOptions options = new RequestOptions()
                 .setHost(address.getHost())
                 .setPort(address.getPort() >= 0 ? address.getPort() : encrypted ? 443 : 80)
                 .setSsl(encrypted)
-                .setSslOptions(new ClientSSLOptions()
-                        .setTrustAll(local)
-                        .setHostnameVerificationAlgorithm(local ? "" : "HTTPS"));
+                .setSslOptions(origin.clientTls());
         return proxied.isWebSocket()
                 // The end of the connection is not an error.
                 ? sockets.request(options).onSuccess(opened -> opened.exceptionHandler(ended -> {}))
