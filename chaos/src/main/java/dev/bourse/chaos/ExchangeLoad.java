@@ -27,6 +27,8 @@ final class ExchangeLoad implements AutoCloseable {
     private volatile long sent;
     private volatile long answered;
     private volatile int leader = -1;
+    private volatile boolean finished;
+    private boolean lastSent;
     private long lastAnswer;
     private volatile String state = "not started";
 
@@ -50,9 +52,14 @@ final class ExchangeLoad implements AutoCloseable {
         snapshotRequests.incrementAndGet();
     }
 
-    /** Stops sending new orders. */
-    void pause() {
+    /** Stops sending orders. When all are answered, requests a last snapshot. */
+    void finish() {
         sending = false;
+    }
+
+    /** Whether the last snapshot is answered. */
+    boolean isFinished() {
+        return finished;
     }
 
     /** Resets the longest stall. */
@@ -128,6 +135,9 @@ final class ExchangeLoad implements AutoCloseable {
                 offset = ExchangeCommands.SET_UP;
             } else if (sending) {
                 work += send(offset + (long) ((now - start) * (rate / 1e9)));
+            } else if (answered == sent && snapshotRequests.get() == 0) {
+                finished = lastSent;
+                lastSent = lastSent || first.sendNext(true);
             }
             work += sendSnapshotRequest(first);
             for (ExchangeTestClient testClient : clients) {

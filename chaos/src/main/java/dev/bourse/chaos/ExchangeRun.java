@@ -192,11 +192,8 @@ final class ExchangeRun implements AutoCloseable {
 
     /** Waits until all commands are answered and all outputs are read, then compares them. */
     ExchangeResult result(String scenario) {
-        load.pause();
-        awaitOrThrow(() -> load.answered() == load.sent());
-        load.requestSnapshot();
-        long before = load.sent();
-        awaitOrThrow(() -> load.sent() == before + 1 && load.answered() == load.sent());
+        load.finish();
+        awaitOrThrow(load::isFinished);
         load.close();
         long last = load.clients().stream()
                 .mapToLong(ExchangeTestClient::lastOutput)
