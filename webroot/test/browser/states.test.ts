@@ -94,9 +94,10 @@ describe('each panel shows each of its states', () => {
     await expect(panel(page, 'users').locator('[data-key=operator]'), 'the last rows stay').toBeAttached();
     await expectState('reconnected', () => network.restore());
     await expectState('empty', async () => {
+      const { account } = await newApplicant();
       for (const id of LISTS) {
         const filter = panel(page, id).locator('input').first();
-        await filter.fill(id === 'approvals' ? '999999' : unique('none'));
+        await filter.fill(id === 'approvals' ? String(account) : unique('none'));
         await filter.press('Enter');
       }
     });

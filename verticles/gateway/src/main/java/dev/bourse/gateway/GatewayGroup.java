@@ -38,6 +38,10 @@ import org.slf4j.LoggerFactory;
 
 /** The gateway as a group: a server on its own Vert.x, connected to an exchange. */
 public final class GatewayGroup implements Group {
+    /** Begins the line that names the file of the first operator's password. */
+    public static final String SIGN_IN =
+            "For the console, choose the layout Operate and sign in as operator with the password in ";
+
     private static final Logger LOG = LoggerFactory.getLogger(GatewayGroup.class);
     private static final String NAME = "gateway";
     private static final int WORKERS = 4;
@@ -269,11 +273,6 @@ public final class GatewayGroup implements Group {
         }
         Path password = options.storage().folder().resolve(FirstOperator.FILE);
         announcement = "The exchange accepts orders at " + address
-                + (Files.exists(password)
-                        ? System.lineSeparator()
-                                + "For the console, choose the layout Operate and sign in as operator with the"
-                                + " password in "
-                                + password.toAbsolutePath()
-                        : "");
+                + (Files.exists(password) ? System.lineSeparator() + SIGN_IN + password.toAbsolutePath() : "");
     }
 }

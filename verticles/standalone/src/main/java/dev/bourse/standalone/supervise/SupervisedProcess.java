@@ -1,5 +1,6 @@
 package dev.bourse.standalone.supervise;
 
+import dev.bourse.gateway.GatewayGroup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
@@ -86,7 +87,7 @@ final class SupervisedProcess {
             up = true;
             return Event.UP;
         }
-        return line.startsWith("To sign in,") ? Event.SIGN_IN : Event.NOTHING;
+        return line.startsWith(GatewayGroup.SIGN_IN) ? Event.SIGN_IN : Event.NOTHING;
     }
 
     /** Records the result of a health check. Returns true when the given number of checks has failed in a row. */

@@ -36,8 +36,11 @@ class SupervisorTest {
     private Optional<Supervisor> supervisor = Optional.empty();
 
     @AfterEach
-    void killAll() {
-        supervisor.ifPresent(Supervisor::kill);
+    void endAll() throws Exception {
+        // Killed processes would be restarted, and write to the folder while it is deleted.
+        if (supervisor.isPresent()) {
+            supervisor.get().end().get(40, TimeUnit.SECONDS);
+        }
     }
 
     @Test
