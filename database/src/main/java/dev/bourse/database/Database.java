@@ -9,6 +9,8 @@ import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.sqlclient.DatabaseException;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.PoolOptions;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -63,6 +65,11 @@ public record Database(Vertx vertx, DatabaseOptions options, Pool pool) {
                         "the database " + options.address() + " has refused the tables of " + schema + ": "
                                 + reason(refused),
                         refused)));
+    }
+
+    /** Opens a JDBC connection outside of the pool. The caller closes it. Blocks. */
+    public Connection connectBlocking() throws SQLException {
+        return DriverManager.getConnection(jdbcUrl(), user(), password());
     }
 
     /** Closes all connections. */

@@ -37,16 +37,21 @@ public final class Rows {
         return columns.getFirst().size();
     }
 
-    /** One array for each column. */
-    public List<Object> arrays() {
-        return arrays(0, size());
+    /** The number of columns. */
+    public int width() {
+        return columns.size();
     }
 
-    /** One array for each column, with the rows from {@code from} to before {@code to}. */
-    public List<Object> arrays(int from, int to) {
+    /** One value. Rows and columns count from 0. */
+    public Object get(int row, int column) {
+        return columns.get(column).get(row);
+    }
+
+    /** One array for each column. */
+    public List<Object> arrays() {
         List<Object> arrays = new ArrayList<>();
         for (int column = 0; column < types.size(); column++) {
-            List<Object> values = columns.get(column).subList(from, to);
+            List<Object> values = columns.get(column);
             arrays.add(values.toArray((Object[]) Array.newInstance(types.get(column), values.size())));
         }
         return arrays;

@@ -173,7 +173,7 @@ public final class ReportWriter {
                 PgConnectOptions.fromUri(database.options().url()).setCachePreparedStatements(true);
         PgConnection.connect(vertx, options)
                 .onSuccess(connected -> {
-                    WriterConnection fresh = new WriterConnection(connected);
+                    WriterConnection fresh = new WriterConnection(connected, database);
                     connection = fresh;
                     connected.closeHandler(
                             closed -> lost(fresh, new IllegalStateException("the database closed the connection")));

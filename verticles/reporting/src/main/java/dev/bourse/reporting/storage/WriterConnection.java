@@ -1,14 +1,14 @@
 package dev.bourse.reporting.storage;
 
+import dev.bourse.database.Database;
 import dev.bourse.reporting.model.ReportedOrder;
 import dev.bourse.reporting.model.RowBatch;
-import dev.bourse.reporting.model.Rows;
 import dev.bourse.reporting.model.StoredState;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.SqlConnection;
-import io.vertx.sqlclient.Transaction;
 import io.vertx.sqlclient.Tuple;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,20 +16,24 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The connection of the only writer. Runs on one event loop, one call at a time. */
+/**
+ * The connections of the only writer. One holds its lock, and one writes. Runs on one event loop, one call at a time.
+ */
 final class WriterConnection {
     private static final long DAY_MICROS = Duration.ofDays(1).toNanos() / 1_000;
     /** Partitions that are created ahead of time. */
     private static final int DAYS_AHEAD = 7;
     /** Days whose ledger is kept in single entries, so that balances of the last days can be computed. */
     private static final int DAYS_OF_ENTRIES = 7;
-    /** The server works on one statement while the next is encoded, and has its arrays in the processor's cache. */
-    private static final int STATEMENT_ROWS = 1_000;
 
+    private final Vertx vertx;
     private final SqlConnection connection;
+    private final BatchConnection batches;
     private final Set<Long> days = new HashSet<>();
 
-    WriterConnection(SqlConnection connection) {
+    WriterConnection(SqlConnection connection, Database database) {
+        vertx = database.vertx();
+        batches = new BatchConnection(database);
         this.connection = connection;
     }
 
@@ -41,7 +45,10 @@ final class WriterConnection {
                 .map(rows -> rows.iterator().next().getBoolean(0));
     }
 
-    /** Reads the state from which a writer continues. */
+    /**
+     * Reads the state from which a writer continues. The position comes first, so a late commit of the last writer
+     * makes the first write fail.
+     */
     Future<StoredState> load(int session) {
         Future<Row> position = connection
                 .query(Statements.POSITION)
@@ -63,9 +70,12 @@ final class WriterConnection {
     /** Writes a batch and its position in one transaction. Fails if another writer has moved the position. */
     Future<Void> write(RowBatch batch) {
         return createDays(batch.days())
-                .compose(created -> connection.begin())
-                .compose(transaction -> Future.all(send(batch))
-                        .compose(sent -> transaction.commit(), failure -> rollback(transaction, failure)));
+                .compose(created -> vertx.executeBlocking(
+                        () -> {
+                            batches.write(batch);
+                            return null;
+                        },
+                        false));
     }
 
     /**
@@ -87,7 +97,13 @@ final class WriterConnection {
     }
 
     Future<Void> close() {
-        return connection.close();
+        return vertx.<Void>executeBlocking(
+                        () -> {
+                            batches.abort();
+                            return null;
+                        },
+                        false)
+                .eventually(connection::close);
     }
 
     private Future<?> createDays(Set<Long> wanted) {
@@ -100,47 +116,8 @@ final class WriterConnection {
         return done;
     }
 
-    /** Sends all statements without waiting for the results of the previous ones. */
-    private List<Future<?>> send(RowBatch batch) {
-        List<Future<?>> sent = new ArrayList<>();
-        sent.add(connection
-                .preparedQuery(Statements.MOVE_POSITION)
-                .execute(Tuple.of(batch.before(), batch.output(), batch.time(), batch.checksum()))
-                .compose(moved -> moved.rowCount() == 1
-                        ? Future.succeededFuture()
-                        : Future.failedFuture("another process has written outputs after " + batch.before())));
-        add(sent, Statements.ADD_ASSETS, batch.assets());
-        add(sent, Statements.ADD_INSTRUMENTS, batch.instruments());
-        add(sent, Statements.ADD_FIRM_ACCOUNTS, batch.firmAccounts());
-        batch.statedBalances().ifPresent(balances -> {
-            Tuple stated = Tuple.wrap(balances.arrays()).addLong(batch.time()).addLong(batch.before() + 1);
-            sent.add(connection.preparedQuery(Statements.ADJUST_BALANCES).execute(stated));
-            sent.add(connection
-                    .preparedQuery(Statements.ADD_GAP)
-                    .execute(Tuple.of(batch.before() + 1, batch.statedOutput(), batch.time())));
-        });
-        add(sent, Statements.ADD_ORDERS, batch.acceptedOrders());
-        add(sent, Statements.PUT_ORDERS, batch.orders());
-        add(sent, Statements.ADD_EXECUTIONS, batch.executions());
-        add(sent, Statements.ADD_TRANSFERS, batch.transfers());
-        add(sent, Statements.CHANGE_BALANCES, batch.balances());
-        add(sent, Statements.MERGE_CANDLES, batch.candles());
-        return sent;
-    }
-
-    private void add(List<Future<?>> sent, String statement, Rows rows) {
-        for (int from = 0; from < rows.size(); from += STATEMENT_ROWS) {
-            Tuple part = Tuple.wrap(rows.arrays(from, Math.min(rows.size(), from + STATEMENT_ROWS)));
-            sent.add(connection.preparedQuery(statement).execute(part));
-        }
-    }
-
     private Future<RowSet<Row>> call(String function, long day) {
         return connection.preparedQuery(function).execute(Tuple.of(day));
-    }
-
-    private static Future<Void> rollback(Transaction transaction, Throwable failure) {
-        return transaction.rollback().transform(ended -> Future.failedFuture(failure));
     }
 
     private static <T> List<T> list(RowSet<Row> rows, java.util.function.Function<Row, T> reading) {

@@ -1,0 +1,108 @@
+package dev.bourse.reporting.storage;
+
+import dev.bourse.database.Database;
+import dev.bourse.reporting.model.RowBatch;
+import dev.bourse.reporting.model.Rows;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyIn;
+
+/**
+ * Writes each batch in one transaction. It uses JDBC, because the client of Vert.x has no {@code COPY}. Blocks. One
+ * thread writes at a time, and any thread may abort. After a failure, the connection must be aborted.
+ */
+final class BatchConnection {
+    /** The server works on these rows while the next ones are encoded. */
+    private static final int ROWS_OF_A_MESSAGE = 1_000;
+
+    private final Database database;
+    private volatile @Nullable Connection connected;
+    private volatile boolean aborted;
+
+    BatchConnection(Database database) {
+        this.database = database;
+    }
+
+    /** Fails if another writer has moved the position. */
+    void write(RowBatch batch) throws SQLException {
+        if (update(Statements.MOVE_POSITION, List.of(batch.output(), batch.time(), batch.checksum(), batch.before()))
+                != 1) {
+            throw new SQLException("another process has written outputs after " + batch.before());
+        }
+        add(Statements.ADD_ASSETS, batch.assets());
+        add(Statements.ADD_INSTRUMENTS, batch.instruments());
+        add(Statements.ADD_FIRM_ACCOUNTS, batch.firmAccounts());
+        if (batch.statedBalances().isPresent()) {
+            long firstMissed = batch.before() + 1;
+            List<Object> stated = new ArrayList<>(batch.statedBalances().get().arrays());
+            stated.addAll(List.of(batch.time(), firstMissed, firstMissed));
+            update(Statements.ADJUST_BALANCES, stated);
+            update(Statements.ADD_GAP, List.of(firstMissed, batch.statedOutput(), batch.time()));
+        }
+        add(Statements.PUT_ORDERS, batch.orders());
+        copy("orders", batch.acceptedOrders());
+        copy("executions", batch.executions());
+        copy("transfers", batch.transfers());
+        add(Statements.CHANGE_BALANCES, batch.balances());
+        add(Statements.MERGE_CANDLES, batch.candles());
+        connection().commit();
+    }
+
+    /** Closes the socket, so that the server rolls back and a waiting write fails. */
+    void abort() throws SQLException {
+        aborted = true;
+        Connection current = connected;
+        if (current != null) {
+            current.abort(Runnable::run);
+        }
+    }
+
+    private Connection connection() throws SQLException {
+        Connection current = connected;
+        if (current == null) {
+            current = database.connectBlocking();
+            connected = current;
+            if (aborted) {
+                abort();
+            }
+            current.setAutoCommit(false);
+        }
+        return current;
+    }
+
+    private void add(String statement, Rows rows) throws SQLException {
+        if (rows.size() > 0) {
+            update(statement, rows.arrays());
+        }
+    }
+
+    private int update(String statement, List<Object> values) throws SQLException {
+        try (PreparedStatement prepared = connection().prepareStatement(statement)) {
+            for (int i = 0; i < values.size(); i++) {
+                prepared.setObject(i + 1, values.get(i));
+            }
+            return prepared.executeUpdate();
+        }
+    }
+
+    private void copy(String table, Rows rows) throws SQLException {
+        if (rows.size() == 0) {
+            return;
+        }
+        CopyIn copy = connection()
+                .unwrap(PGConnection.class)
+                .getCopyAPI()
+                .copyIn("COPY reporting." + table + " FROM STDIN (FORMAT binary)");
+        CopyEncoder encoder = new CopyEncoder(rows);
+        while (encoder.hasNext()) {
+            int length = encoder.next(ROWS_OF_A_MESSAGE);
+            copy.writeToCopy(encoder.bytes(), 0, length);
+        }
+        copy.endCopy();
+    }
+}
