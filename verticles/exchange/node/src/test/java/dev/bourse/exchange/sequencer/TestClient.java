@@ -15,10 +15,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A client and a reader of outputs for tests, on the test's thread. */
 final class TestClient implements AnswerListener, AutoCloseable {
+    /** A client that spins takes the processor from the nodes for which it waits. */
+    private static final IdleStrategy IDLE = new SleepingIdleStrategy(200_000);
+
     private static final long TIMEOUT_NANOS = 60_000_000_000L;
 
     final Map<Long, List<String>> answers = new TreeMap<>();
@@ -86,7 +91,7 @@ final class TestClient implements AnswerListener, AutoCloseable {
         long deadline = System.nanoTime() + TIMEOUT_NANOS;
         while (!condition.getAsBoolean()) {
             if (session.poll() == 0) {
-                Thread.onSpinWait();
+                IDLE.idle();
             }
             if (System.nanoTime() - deadline > 0) {
                 throw new AssertionError("no " + what + ", " + session.state());
@@ -128,7 +133,7 @@ final class TestClient implements AnswerListener, AutoCloseable {
                     }
                 });
                 if (read == 0) {
-                    Thread.onSpinWait();
+                    IDLE.idle();
                 }
                 if (System.nanoTime() - deadline > 0) {
                     throw new AssertionError("no output " + reader.next() + ", " + reader.state());
