@@ -39,7 +39,7 @@ import org.agrona.IoUtil;
  */
 public final class ReportingBench {
     private static final long START = 1_767_571_200_000_000L;
-    private static final int BATCH_ROWS = 200_000;
+    private static final int BATCH_ROWS = 100_000;
     private static final int ACCOUNTS = 10_000;
     private static final int DAYS = 30;
     private static final int QUERIES = 2_000;

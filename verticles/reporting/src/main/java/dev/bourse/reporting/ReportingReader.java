@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReportingReader extends ModelHost<ReportingModel> {
     private static final String NAME = "reporting";
-    private static final int MAX_ROWS = 200_000;
+    private static final int MAX_ROWS = 100_000;
     /** Time between two transactions, unless there are many rows. */
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
