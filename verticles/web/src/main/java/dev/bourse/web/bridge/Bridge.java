@@ -10,7 +10,6 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.handler.sockjs.SockJSSocket;
-import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +41,6 @@ public final class Bridge {
     private final WebMetrics metrics;
     private final Set<String> addresses = new HashSet<>();
     private final AtomicInteger open = new AtomicInteger();
-    private final ByteBuffer scratch = ByteBuffer.allocateDirect(64 * 1024);
 
     /**
      * The limits for browsers.
@@ -78,7 +76,7 @@ public final class Bridge {
     }
 
     private void accept(ServerWebSocket socket, HttpConnection connection) {
-        connect(new WebSocketTransport(socket, connection, scratch)).ifPresent(browser -> {
+        connect(new WebSocketTransport(socket, connection)).ifPresent(browser -> {
             socket.textMessageHandler(browser::receive);
             socket.binaryMessageHandler(data -> browser.receive(data.toString()));
             socket.exceptionHandler(browser::failed);

@@ -10,7 +10,6 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketClientOptions;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -34,8 +33,8 @@ class WebSocketTransportTest {
     void framesOfAllLengthsArriveWholeAndInOrderIfTheKernelTakesOnlyAPart() throws Exception {
         HttpServer server = vertx.createHttpServer(new HttpServerOptions().setIdleTimeout(600))
                 .requestHandler(request -> request.toWebSocket()
-                        .onSuccess(socket -> socket.handler(begin -> overfill(new WebSocketTransport(
-                                socket, request.connection(), ByteBuffer.allocateDirect(1 << 16))))))
+                        .onSuccess(socket -> socket.handler(
+                                begin -> overfill(new WebSocketTransport(socket, request.connection())))))
                 .listen(0, "127.0.0.1")
                 .await();
 
