@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the outputs of the exchange for the writer. One batch is written while the next one is collected. If the next
+ * Reads the outputs of the exchange for the writer. Batches are written while the next one is collected. If the next
  * one is full, the reader waits, and the exchange keeps the outputs.
  */
 final class ReportingReader extends ModelHost<ReportingModel> {
@@ -78,7 +78,11 @@ final class ReportingReader extends ModelHost<ReportingModel> {
     protected void update(ReportingModel model, boolean history) {
         catchesUp = history;
         long now = System.nanoTime();
-        if (!writer.isBusy() && model.hasBatch() && (model.rows() >= MANY_ROWS || now - writtenAt >= INTERVAL_NANOS)) {
+        // Large batches cost less for each row, so only a full one begins beside another.
+        boolean due = writer.isIdle()
+                ? model.rows() >= MANY_ROWS || now - writtenAt >= INTERVAL_NANOS
+                : model.rows() >= MAX_ROWS && !writer.isBusy();
+        if (due && model.hasBatch()) {
             writtenAt = now;
             writer.write(model.takeBatch());
         }

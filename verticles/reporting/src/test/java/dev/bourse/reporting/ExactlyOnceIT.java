@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
+import dev.bourse.reporting.model.ReportingModel;
+import dev.bourse.reporting.model.RowBatch;
+import dev.bourse.reporting.storage.ReportWriter;
 import dev.bourse.servers.EmbeddedPostgres;
 import dev.bourse.shared.cluster.Eventually;
 import dev.bourse.shared.config.Settings;
@@ -15,9 +18,11 @@ import io.vertx.sqlclient.Pool;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -64,6 +69,43 @@ class ExactlyOnceIT {
             awaitEqual(exchange);
             assertThat(reader.failure()).isEmpty();
         }
+    }
+
+    @Test
+    @DisplayName("if batches overlap, also at the end of a day")
+    void overlappingBatches() {
+        RecordedExchange exchange =
+                new RecordedExchange(6).trade(2_000).pause(Duration.ofDays(9)).trade(2_000);
+        ReportWriter writer = openWriter();
+
+        for (RowBatch batch : batches(exchange, writer)) {
+            Eventually.equal(false, writer::isBusy);
+            writer.write(batch);
+        }
+
+        awaitEqual(exchange);
+        assertThat(writer.failures()).isZero();
+    }
+
+    @Test
+    @DisplayName("and nothing of a batch that began beside one that fails")
+    void earlierBatchFails() {
+        ReportWriter writer = openWriter();
+        List<RowBatch> batches = batches(new RecordedExchange(7).trade(2_000), writer);
+        writer.write(batches.getFirst());
+        Eventually.equal(true, writer::isIdle);
+        var before = join(Totals.in(database));
+        // The second batch does not fit this position, but the third one does.
+        join(database.query("UPDATE reporting.position SET output = "
+                        + batches.get(1).output())
+                .execute());
+
+        writer.write(batches.get(1));
+        writer.write(batches.get(2));
+
+        Eventually.equal(true, writer::isIdle);
+        assertThat(writer.failures()).isOne();
+        assertThat(join(Totals.in(database))).isEqualTo(before);
     }
 
     @Test
@@ -149,6 +191,25 @@ class ExactlyOnceIT {
                     .isEqualTo(Totals.balances(exchange.core().view()));
             assertThat(late.failure()).isEmpty();
         }
+    }
+
+    private ReportWriter openWriter() {
+        ReportWriter writer = WriterProcess.writer(vertx, server.url());
+        writer.start(() -> {});
+        Eventually.equal(true, writer::isOpen);
+        return writer;
+    }
+
+    private static List<RowBatch> batches(RecordedExchange exchange, ReportWriter writer) {
+        ReportingModel model = new ReportingModel(writer.stored());
+        List<RowBatch> batches = new ArrayList<>();
+        for (byte[] output : exchange.outputs()) {
+            model.onOutput(new UnsafeBuffer(output), 0, output.length);
+            if (model.hasBatch() && (model.rows() >= 300 || model.number() == exchange.size())) {
+                batches.add(model.takeBatch());
+            }
+        }
+        return batches;
     }
 
     private List<String> texts(String query) {

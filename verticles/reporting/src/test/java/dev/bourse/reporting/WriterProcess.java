@@ -24,11 +24,15 @@ public final class WriterProcess {
 
     /** Starts a writer and its reader. */
     static ReportingReader start(Vertx vertx, RecordedExchange exchange, String url) {
-        Settings settings = Settings.of(Map.of("database.url", url));
-        ReportWriter writer = new ReportWriter(vertx, Database.of(vertx, DatabaseOptions.from(settings)), RETENTION);
+        ReportWriter writer = writer(vertx, url);
         ReportingReader reader = ReportingReader.of(exchange, writer, Clock.SYSTEM);
         writer.start(reader::restart);
         reader.start();
         return reader;
+    }
+
+    static ReportWriter writer(Vertx vertx, String url) {
+        Settings settings = Settings.of(Map.of("database.url", url));
+        return new ReportWriter(vertx, Database.of(vertx, DatabaseOptions.from(settings)), RETENTION);
     }
 }

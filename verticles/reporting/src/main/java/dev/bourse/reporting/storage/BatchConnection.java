@@ -28,8 +28,15 @@ final class BatchConnection {
         this.database = database;
     }
 
-    /** Fails if another writer has moved the position. */
-    void write(RowBatch batch) throws SQLException {
+    /** Begins the transaction with the new rows, which do not depend on earlier batches. */
+    void begin(RowBatch batch) throws SQLException {
+        copy("orders", batch.acceptedOrders());
+        copy("executions", batch.executions());
+        copy("transfers", batch.transfers());
+    }
+
+    /** Writes the other rows and the position. Fails unless the database ends with the batch before this one. */
+    void commit(RowBatch batch) throws SQLException {
         if (update(Statements.MOVE_POSITION, List.of(batch.output(), batch.time(), batch.checksum(), batch.before()))
                 != 1) {
             throw new SQLException("another process has written outputs after " + batch.before());
@@ -45,9 +52,7 @@ final class BatchConnection {
             update(Statements.ADD_GAP, List.of(firstMissed, batch.statedOutput(), batch.time()));
         }
         add(Statements.PUT_ORDERS, batch.orders());
-        copy("orders", batch.acceptedOrders());
-        copy("executions", batch.executions());
-        copy("transfers", batch.transfers());
+
         add(Statements.CHANGE_BALANCES, batch.balances());
         add(Statements.MERGE_CANDLES, batch.candles());
         connection().commit();

@@ -12,15 +12,15 @@ import io.vertx.pgclient.PgConnection;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes batches to the database, one after the other. One process writes at a time, and the others wait to replace it.
- * After a failure, it discards everything in memory and continues from what the database has.
+ * Writes batches to the database in their order. One process writes at a time, and the others wait to replace it. After
+ * a failure, it discards everything in memory and continues from what the database has.
  *
  * <p>{@link #start} and {@link #stop} are called once. The other methods are thread-safe.
  */
@@ -47,8 +47,8 @@ public final class ReportWriter {
     private long maintainedAt;
     private volatile int session;
     private volatile boolean open;
-    /** The batch that is being written. */
-    private final AtomicReference<@Nullable RowBatch> writing = new AtomicReference<>();
+    /** The number of batches that are being written. */
+    private final AtomicInteger writing = new AtomicInteger();
 
     private volatile StoredState stored = StoredState.EMPTY;
     private volatile long output;
@@ -95,9 +95,14 @@ public final class ReportWriter {
         return open;
     }
 
-    /** Whether a batch is being written. The next one must wait. */
+    /** Whether no batch is being written. */
+    public boolean isIdle() {
+        return writing.get() == 0;
+    }
+
+    /** Whether the next batch must wait. */
     public boolean isBusy() {
-        return writing.get() != null;
+        return writing.get() >= WriterConnection.MAX_BATCHES;
     }
 
     /** The number of the last output that this process has written or found, 0 if another process writes. */
@@ -131,14 +136,14 @@ public final class ReportWriter {
         if (own == null || batch.session() != session) {
             return;
         }
-        writing.set(batch);
+        writing.incrementAndGet();
         own.runOnContext(run -> writeNow(batch));
     }
 
     private void writeNow(RowBatch batch) {
         WriterConnection current = connection;
         if (current == null || batch.session() != session) {
-            writing.compareAndSet(batch, null);
+            writing.decrementAndGet();
             return;
         }
         current.write(batch)
@@ -147,22 +152,18 @@ public final class ReportWriter {
                     output = batch.output();
                     time = batch.time();
                     rows.addAndGet(batch.size());
+                    maintain(current);
                 })
-                .compose(written -> maintain(current))
                 .onFailure(failure -> lost(current, failure))
-                .onComplete(done -> writing.compareAndSet(batch, null));
+                .onComplete(done -> writing.decrementAndGet());
     }
 
-    private Future<Void> maintain(WriterConnection current) {
+    private void maintain(WriterConnection current) {
         long now = System.nanoTime();
-        if (now - maintainedAt < MAINTENANCE_NANOS) {
-            return Future.succeededFuture();
+        if (now - maintainedAt >= MAINTENANCE_NANOS) {
+            maintainedAt = now;
+            current.maintain(time, retention);
         }
-        maintainedAt = now;
-        return current.maintain(time, retention).recover(failure -> {
-            LOG.warn("maintenance of the partitions failed, it is repeated in an hour: {}", failure.getMessage());
-            return Future.succeededFuture();
-        });
     }
 
     private void connect() {

@@ -10,16 +10,31 @@ import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.SqlConnection;
 import io.vertx.sqlclient.Tuple;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The connections of the only writer. One holds its lock, and one writes. Runs on one event loop, one call at a time.
+ * The connections of the only writer. One holds its lock, and the others write. A batch begins while the one before it
+ * is still being written, so that the server uses two processors. Batches commit in their order. Runs on one event
+ * loop.
  */
 final class WriterConnection {
+
+    /** The number of batches that may be written at the same time. */
+    static final int MAX_BATCHES = 2;
+
+    private static final Logger LOG = LoggerFactory.getLogger(WriterConnection.class);
     private static final long DAY_MICROS = Duration.ofDays(1).toNanos() / 1_000;
     /** Partitions that are created ahead of time. */
     private static final int DAYS_AHEAD = 7;
@@ -28,12 +43,22 @@ final class WriterConnection {
 
     private final Vertx vertx;
     private final SqlConnection connection;
-    private final BatchConnection batches;
+    private final List<BatchConnection> all;
+    private final Deque<BatchConnection> idle;
     private final Set<Long> days = new HashSet<>();
+    private Future<?> lastChange = Future.succeededFuture();
+    private Future<?> lastPartitionChange = lastChange;
+
+    private interface BlockingCall {
+        void run() throws SQLException;
+    }
 
     WriterConnection(SqlConnection connection, Database database) {
         vertx = database.vertx();
-        batches = new BatchConnection(database);
+        all = Stream.generate(() -> new BatchConnection(database))
+                .limit(MAX_BATCHES)
+                .toList();
+        idle = new ArrayDeque<>(all);
         this.connection = connection;
     }
 
@@ -67,15 +92,20 @@ final class WriterConnection {
                         list(orders.result(), WriterConnection::order)));
     }
 
-    /** Writes a batch and its position in one transaction. Fails if another writer has moved the position. */
+    /** Writes a batch and its position in one transaction. After a failure, no later batch is committed. */
     Future<Void> write(RowBatch batch) {
-        return createDays(batch.days())
-                .compose(created -> vertx.executeBlocking(
-                        () -> {
-                            batches.write(batch);
-                            return null;
-                        },
-                        false));
+        if (!days.containsAll(batch.days())) {
+            changePartitions(() -> createDays(batch.days()));
+        }
+        BatchConnection own = idle.pop();
+        Future<?> earlier = lastChange;
+        Future<Void> written = lastPartitionChange
+                .compose(ready -> blocking(() -> own.begin(batch)))
+                .compose(begun -> earlier)
+                .compose(inTurn -> blocking(() -> own.commit(batch)))
+                .andThen(done -> idle.push(own));
+        lastChange = written;
+        return written;
     }
 
     /**
@@ -83,27 +113,40 @@ final class WriterConnection {
      *
      * @param time time of the exchange in microseconds
      */
-    Future<Void> maintain(long time, Duration retention) {
+    void maintain(long time, Duration retention) {
         long today = Math.floorDiv(time, DAY_MICROS);
         Set<Long> ahead = new HashSet<>();
         for (int day = 0; day <= DAYS_AHEAD; day++) {
             ahead.add(today + day);
         }
-        return createDays(ahead)
+        changePartitions(() -> createDays(ahead)
                 .compose(created -> call(Statements.CARRY, today - DAYS_OF_ENTRIES))
                 .compose(carried -> call(Statements.DROP_DAYS, today - retention.toDays()))
                 .onSuccess(dropped -> days.clear())
-                .mapEmpty();
+                .onFailure(failure -> LOG.warn(
+                        "maintenance of the partitions failed, it is repeated in an hour: {}", failure.getMessage()))
+                .otherwiseEmpty());
     }
 
     Future<Void> close() {
-        return vertx.<Void>executeBlocking(
-                        () -> {
-                            batches.abort();
-                            return null;
-                        },
-                        false)
+        return Future.join(all.stream().map(each -> blocking(each::abort)).toList())
+                .<Void>mapEmpty()
                 .eventually(connection::close);
+    }
+
+    /** Such a change locks whole tables, so it runs between two batches. */
+    private void changePartitions(Supplier<Future<?>> change) {
+        lastChange = lastChange.compose(done -> change.get());
+        lastPartitionChange = lastChange;
+    }
+
+    private Future<Void> blocking(BlockingCall call) {
+        return vertx.executeBlocking(
+                () -> {
+                    call.run();
+                    return null;
+                },
+                false);
     }
 
     private Future<?> createDays(Set<Long> wanted) {
@@ -120,7 +163,7 @@ final class WriterConnection {
         return connection.preparedQuery(function).execute(Tuple.of(day));
     }
 
-    private static <T> List<T> list(RowSet<Row> rows, java.util.function.Function<Row, T> reading) {
+    private static <T> List<T> list(RowSet<Row> rows, Function<Row, T> reading) {
         List<T> found = new ArrayList<>();
         rows.forEach(row -> found.add(reading.apply(row)));
         return found;
