@@ -44,6 +44,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
+    <class-path.prefix/>
 
     <!-- libraries -->
     <vertx.version>5.2.3</vertx.version>
@@ -314,13 +315,13 @@
         <configuration>
           <archive>
             <!--
-              Each jar runs where it was built. Its class path names the jars of this machine; the fat jar has none. The JDK's
-              AOT cache takes relative names alone, so they begin with the way up to the root of the file system.
+              Each jar runs where it was built. Its class path names the jars of this machine; the fat jar has none. All jars
+              name a library in the same way, because the JVM opens it once for each name.
             -->
             <manifest>
               <addClasspath>true</addClasspath>
               <classpathLayoutType>custom</classpathLayoutType>
-              <customClasspathLayout>../../../../../../../../../../../..$${artifact.file}</customClasspathLayout>
+              <customClasspathLayout>${class-path.prefix}$${artifact.file}</customClasspathLayout>
             </manifest>
             <manifestEntries>
               <Main-Class>dev.bourse.launcher.Launcher</Main-Class>

@@ -15,6 +15,9 @@
 
   <properties>
     <main.class>dev.bourse.standalone.StandaloneApplication</main.class>
+    <!-- The JDK's AOT cache takes only relative names. ./bourse sets the exact way from the jar up to the root folder. -->
+    <way.up>../../../../../../../../../../../..</way.up>
+    <class-path.prefix>${way.up}</class-path.prefix>
     <forkCount>2</forkCount>
   </properties>
 

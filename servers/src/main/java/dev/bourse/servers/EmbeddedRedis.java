@@ -109,6 +109,8 @@ public final class EmbeddedRedis implements AutoCloseable {
                 "dir \"" + folder + "\"",
                 "appendonly yes",
                 "appendfsync everysec",
+                // The next start reads the whole file.
+                "auto-aof-rewrite-min-size 4mb",
                 "save \"\"",
                 String.join("\n", options),
                 "");

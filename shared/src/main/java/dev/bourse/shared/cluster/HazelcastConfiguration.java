@@ -10,22 +10,12 @@ import com.hazelcast.config.NetworkConfig;
 import com.hazelcast.config.PartitionGroupConfig;
 import com.hazelcast.config.ServerSocketEndpointConfig;
 import com.hazelcast.config.SplitBrainProtectionConfig;
-import com.hazelcast.core.HazelcastException;
 import com.hazelcast.spi.properties.ClusterProperty;
 import com.hazelcast.spi.properties.HazelcastProperties;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionOn;
 import dev.bourse.shared.cluster.ClusterOptions.Backups;
 import dev.bourse.shared.cluster.ClusterOptions.HazelcastOptions;
-import dev.bourse.shared.config.StartFailure;
 import dev.bourse.shared.time.Clock;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Optional;
-import javax.xml.parsers.DocumentBuilder;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
-import org.xml.sax.SAXException;
-import org.xml.sax.helpers.DefaultHandler;
 
 /** Creates Hazelcast's configuration from {@code cluster.xml} and the options of the cluster. */
 final class HazelcastConfiguration {
@@ -62,7 +52,7 @@ final class HazelcastConfiguration {
     static Config of(
             ClusterOptions options, ProcessIdentity identity, QuorumCheck quorumCheck, PauseDetector pauseDetector) {
         HazelcastOptions hazelcast = options.hazelcast();
-        Config config = load(hazelcast.config());
+        Config config = ClusterXml.load(hazelcast.config());
         config.setInstanceName(identity.node()).setProperty("hazelcast.logging.type", "slf4j");
         hazelcast.name().ifPresent(config::setClusterName);
         LogSerializers.register(config.getSerializationConfig());
@@ -216,41 +206,6 @@ final class HazelcastConfiguration {
                 });
     }
 
-    private static Config load(Optional<Path> file) {
-        try {
-            if (file.isPresent()) {
-                checkXml(file.get());
-            }
-            return file.isPresent()
-                    ? Config.loadFromFile(file.get().toFile())
-                    : Config.loadFromClasspath(HazelcastConfiguration.class.getClassLoader(), "cluster.xml");
-        } catch (HazelcastException | IllegalArgumentException | IOException | SAXException invalid) {
-            throw new StartFailure(
-                    "cluster.config: " + file.map(Path::toString).orElse("the jar's cluster.xml")
-                            + " is not a valid Hazelcast configuration: "
-                            + String.valueOf(invalid.getMessage())
-                                    .lines()
-                                    .findFirst()
-                                    .orElse("")
-                            + "; compare it with the repository's cluster.xml",
-                    invalid);
-        }
-    }
-
-    /** Checks the syntax first, because Hazelcast's parser also prints XML faults to standard error. */
-    private static void checkXml(Path file) throws IOException, SAXException {
-        if (!file.toString().endsWith(".xml")) {
-            return;
-        }
-        try {
-            DocumentBuilder parser = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder();
-            parser.setErrorHandler(new DefaultHandler());
-            parser.parse(file.toFile());
-        } catch (ParserConfigurationException impossible) {
-            throw new IllegalStateException(impossible);
-        }
-    }
-
     /**
      * A random cluster name keeps other processes on this machine from joining. Management Center needs a known name,
      * and can change all data anyway.
@@ -259,6 +214,8 @@ final class HazelcastConfiguration {
         if (!managementCenter) {
             config.setClusterName("bourse-alone-" + identity.node());
         }
+        // Each map is loaded partition by partition, and a single member has nothing to distribute.
+        config.setProperty(ClusterProperty.PARTITION_COUNT.getName(), "2");
         JoinConfig join = config.getNetworkConfig().getJoin();
         join.getAutoDetectionConfig().setEnabled(false);
         join.getMulticastConfig().setEnabled(false);

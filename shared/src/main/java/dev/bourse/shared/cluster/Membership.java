@@ -16,6 +16,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxBuilder;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
+import io.vertx.core.internal.VertxInternal;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -155,7 +156,12 @@ public final class Membership {
     public Future<Void> end() {
         Promise<Void> ended = Promise.promise();
         ownership.stop();
-        end(Optional.of(node.vertx()), node.hazelcast().getLifecycleService()::terminate, ended::complete);
+        // Vert.x would close the threads of the disk before the verticles store their last checkpoints.
+        ((VertxInternal) node.vertx())
+                .deploymentManager()
+                .undeployAll()
+                .onComplete(stopped -> end(
+                        Optional.of(node.vertx()), node.hazelcast().getLifecycleService()::terminate, ended::complete));
         return ended.future();
     }
 

@@ -9,6 +9,7 @@ import dev.bourse.shared.config.store.ProcessConfiguration;
 import dev.bourse.shared.telemetry.LogLevels;
 import dev.bourse.shared.telemetry.Logging;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -136,7 +137,6 @@ public final class Application {
     }
 
     private int start(ProcessOptions options, Settings settings, Optional<ProcessConfiguration> configuration) {
-        long began = System.nanoTime();
         try {
             Logging.configure(options.logging());
         } catch (StartFailure unwritable) {
@@ -167,7 +167,7 @@ public final class Application {
             shared.follow(settings.live(), process.name(), next -> check(next, groups));
             process.measure(shared);
         });
-        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
+        long millis = ManagementFactory.getRuntimeMXBean().getUptime();
         String management = process.managementAddress().orElse("-");
         log.info("up after {} ms; management at http://{}", millis, management);
         if (!options.logging().console()) {
@@ -177,10 +177,9 @@ public final class Application {
             group.announcement().ifPresent(out::println);
         }
         if (!options.logging().console()) {
-            out.println("Management is at http://" + management);
             options.logging()
                     .file()
-                    .ifPresent(file -> out.println("Settings and logs are in " + file.toAbsolutePath()));
+                    .ifPresent(file -> out.println("Settings, ports and logs are in " + file.toAbsolutePath()));
         }
         return -1;
     }

@@ -56,6 +56,7 @@ public final class GatewayGroup implements Group {
     private volatile int port;
     private volatile boolean demo;
     private volatile String announcement = "";
+    private volatile Optional<String> signIn = Optional.empty();
 
     /** Connects to the exchange nodes in the settings. */
     public GatewayGroup() {
@@ -192,6 +193,11 @@ public final class GatewayGroup implements Group {
         return deployed == null ? Future.failedFuture("the gateway is not deployed") : deployed.ended(after);
     }
 
+    /** Tells the first operator how to sign in. Empty once the file of the password is gone. */
+    public Optional<String> signIn() {
+        return signIn;
+    }
+
     @Override
     public Optional<String> announcement() {
         return announcement.isEmpty() ? Optional.empty() : Optional.of(announcement);
@@ -272,7 +278,8 @@ public final class GatewayGroup implements Group {
             LOG.info("listening for binary orders at {}", options.address().withPort(binaryPort()));
         }
         Path password = options.storage().folder().resolve(FirstOperator.FILE);
+        signIn = Optional.of(password.toAbsolutePath()).filter(Files::exists).map(file -> SIGN_IN + file);
         announcement = "The exchange accepts orders at " + address
-                + (Files.exists(password) ? System.lineSeparator() + SIGN_IN + password.toAbsolutePath() : "");
+                + signIn.map(line -> System.lineSeparator() + line).orElse("");
     }
 }

@@ -75,8 +75,7 @@ class FatJarIT {
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
             assertThat(out.readLine()).startsWith("Bourse is up after ");
             assertThat(out.readLine()).startsWith("Bourse is at http://127.0.0.1:");
-            assertThat(out.readLine()).startsWith("Management is at http://127.0.0.1:");
-            assertThat(out.readLine()).isEqualTo("Settings and logs are in " + log);
+            assertThat(out.readLine()).isEqualTo("Settings, ports and logs are in " + log);
 
             // Process.destroy would close the streams, which are still needed.
             process.toHandle().destroy();

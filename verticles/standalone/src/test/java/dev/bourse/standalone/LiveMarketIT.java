@@ -65,7 +65,7 @@ class LiveMarketIT {
     void theStartPrintsAtMostTenLines() {
         Stream<String> beforeTheLastLine = Objects.requireNonNull(market).printed().stream()
                 .dropWhile(line -> !line.startsWith("Bourse is up"))
-                .takeWhile(line -> !line.startsWith("Settings and logs"))
+                .takeWhile(line -> !line.startsWith("Settings, ports and logs"))
                 .filter(line -> !line.startsWith("A feed does not work"));
 
         assertThat(beforeTheLastLine).hasSizeBetween(1, 9);

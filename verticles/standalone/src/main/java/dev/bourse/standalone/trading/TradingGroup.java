@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,6 +59,7 @@ public final class TradingGroup implements Group {
             settings -> outputs(),
             Optional.of(new ReportingGroup.Gateway(
                     gateway::ended, () -> gateway.endpoint().flatMap(GatewayEndpoint::origin))));
+    private final Group services = new SimulatedServicesGroup(() -> connect(NO_COMMANDS));
     private final ParticipantsGroup participants = new ParticipantsGroup(gateway);
     private final WebGroup page = new WebGroup(new LocalUpstreams());
     private final List<Group> stages;
@@ -84,7 +86,7 @@ public final class TradingGroup implements Group {
                 marketData,
                 analytics,
                 reporting,
-                new SimulatedServicesGroup(() -> connect(NO_COMMANDS)),
+                services,
                 participants,
                 history,
                 new FixGroup(gateway));
@@ -132,11 +134,9 @@ public final class TradingGroup implements Group {
 
     @Override
     public Optional<String> announcement() {
-        // Their APIs are at the address of the page, so their own ports need no line.
-        List<Group> behindThePage = List.of(marketData, analytics, reporting);
-        String all = deployed.stream()
-                .filter(stage -> !behindThePage.contains(stage))
-                .flatMap(stage -> stage.announcement().stream())
+        // The page has the one address. The ports for programs are in the log.
+        String all = Stream.of(gateway.signIn(), services.announcement(), participants.announcement())
+                .flatMap(Optional::stream)
                 .collect(Collectors.joining(System.lineSeparator()));
         return all.isEmpty() ? Optional.empty() : Optional.of(all);
     }

@@ -4,10 +4,9 @@ import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -57,11 +56,8 @@ record StaticFile(String contentType, String etag, Buffer bytes, Buffer gzip, bo
     }
 
     private static String digest(byte[] bytes) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes);
-            return HexFormat.of().formatHex(hash, 0, 16);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("this Java runtime has no SHA-256", impossible);
-        }
+        CRC32 checksum = new CRC32();
+        checksum.update(bytes);
+        return HexFormat.of().toHexDigits((long) bytes.length << Integer.SIZE | checksum.getValue());
     }
 }
