@@ -19,6 +19,7 @@
     <module>tables</module>
     <module>onnx</module>
     <module>clients/java</module>
+    <module>chaos/venues</module>
     <module>verticles/data</module>
     <module>verticles/state</module>
     <module>verticles/classification</module>
@@ -156,6 +157,7 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-history</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-standalone</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-chaos</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-chaos-venues</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-style</artifactId><version>${project.version}</version></dependency>
 

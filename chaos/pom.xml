@@ -26,6 +26,10 @@
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-standalone</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-chaos-venues</artifactId>
+    </dependency>
     <!-- The example client runs on the engine of verticles/fix. It refers to the messages of all versions. -->
     <dependency>
       <groupId>org.quickfixj</groupId>

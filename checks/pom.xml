@@ -20,7 +20,12 @@
         <artifactId>jackson-annotations</artifactId>
         <version>${jackson3-annotations.version}</version>
       </dependency>
-    </dependencies>
+      <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-chaos-venues</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
   </dependencyManagement>
 
   <!-- All modules with code. The coverage report includes only the modules in this list. -->

@@ -49,6 +49,11 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-chaos-venues</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -26,8 +26,9 @@ import picocli.CommandLine;
  */
 record ExpectedResult(
         Map<String, LongList> signals, Map<String, Map<String, List<String>>> bars, Map<String, String> states) {
-    /** Short bars and their indicators, so that many of them pass each failover. */
-    static final String INDICATORS = "state.indicators=rsi:3@2s,macd:2:4:2@2s,atr:3@100t,bollinger:3:2@100t";
+    /** Bars of each kind with indicators. Most are short, so that many of them pass each failover. */
+    static final String INDICATORS = "state.indicators=rsi:3@2s,macd:2:4:2@2s,atr:3@100t,bollinger:3:2@100t,"
+            + "sar@20000v,adx:3@5000000val,obv@session";
 
     /** A derived topic of each kind. */
     static final String DERIVED = "state.derived=^SPREAD = S0000 - 0.5 * S0001; ^PAIR = S0002 / S0003;"

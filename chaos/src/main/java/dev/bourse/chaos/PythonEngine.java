@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** An engine in Python for a scenario, in a Redis of its own. */
@@ -51,7 +52,7 @@ final class PythonEngine implements TestEnvironment {
         }
     }
 
-    static Path write(Path folder) throws IOException {
+    private static Path write(Path folder) throws IOException {
         return Files.writeString(folder.resolve(ID + ".py"), SOURCE);
     }
 
@@ -92,6 +93,11 @@ final class PythonEngine implements TestEnvironment {
                 "--redis.url=" + redis.url(),
                 "--" + PythonOptions.ALLOWED + "=true",
                 "--classification.payload-folder=" + folder.resolve("engines"));
+    }
+
+    @Override
+    public Optional<ExpectedResult> ownResult(Path file) throws IOException {
+        return Optional.of(ExpectedResult.of(file, folder.resolve("answer"), Optional.of(write(folder))));
     }
 
     @Override

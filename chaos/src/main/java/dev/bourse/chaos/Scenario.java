@@ -26,6 +26,7 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
     private static final long SLIGHTLY_LONGER_MILLIS = 5_600;
 
     private static final long DISCONNECTED_MILLIS = 15_000;
+    private static final long WATERMARK_MILLIS = 8_000;
     private static final int HUNDRED = 100;
 
     /** Average time between a restart and the next kill. */
@@ -41,7 +42,8 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
         NOTHING,
         NETWORK,
         DISK,
-        PYTHON
+        PYTHON,
+        VENUES
     }
 
     /** All scenarios. */
@@ -52,6 +54,7 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
             all.add(new Scenario("kill-" + group, Needs.NOTHING, run -> kill(run, group)));
         }
         all.add(new Scenario("kill-python", Needs.PYTHON, PythonEngine::awaitInUse, Scenario::killPython));
+        all.add(new Scenario("kill-venue-feed", Needs.VENUES, Scenario::killVenueFeed));
         all.add(new Scenario("kill-random", Needs.NOTHING, run -> killAtRandom(run, new Random(seed))));
         for (String group : List.of("data", "state", "classification")) {
             all.add(new Scenario("freeze-" + group, Needs.NOTHING, run -> freeze(run, group)));
@@ -81,7 +84,7 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
     /** The reason why the scenario cannot run on this machine, empty if it can. */
     Optional<String> impossible(Path folder) {
         return switch (needs) {
-            case NOTHING -> Optional.empty();
+            case NOTHING, VENUES -> Optional.empty();
             case PYTHON ->
                 Program.run("python3", "-V").code() == 0 ? Optional.empty() : Optional.of("python3 is missing");
             case NETWORK ->
@@ -104,6 +107,7 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
         return switch (needs) {
             case NOTHING -> TestEnvironment.PLAIN;
             case PYTHON -> new PythonEngine(folder);
+            case VENUES -> new ReplayedVenues(folder);
             case NETWORK -> new TwoMachines();
             case DISK -> new SmallDisk(folder.resolve("disk"));
         };
@@ -123,6 +127,13 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
             run.injectFault("SIG" + signal + " Python", () -> PythonEngine.replace(run, signal));
         }
         killAndRestart(run, PythonEngine.host(run));
+    }
+
+    /** Ends when the watermark has passed the last tick, so that the derived topics have their last values. */
+    private static void killVenueFeed(ScenarioRun run) {
+        kill(run, "data");
+        run.awaitShare(1);
+        run.sleep(WATERMARK_MILLIS);
     }
 
     private static void killAndRestart(ScenarioRun run, String name) {

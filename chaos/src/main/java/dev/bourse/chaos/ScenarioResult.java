@@ -1,5 +1,6 @@
 package dev.bourse.chaos;
 
+import dev.bourse.shared.instrument.Instrument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +27,8 @@ record ScenarioResult(
         Map<String, List<Long>> stalls,
         List<String> faults) {
     /**
-     * For this number of symbols, the bars of all periods are compared. For the others, only those of the longest
-     * period.
+     * For this number of symbols and for derived topics, the bars of all periods are compared. For the others, only
+     * those of the longest period.
      */
     private static final int COMPLETE_SYMBOLS = 64;
 
@@ -130,7 +131,7 @@ record ScenarioResult(
         long twice = 0;
         int number = 0;
         for (var symbol : expectedResult.bars().entrySet()) {
-            boolean allPeriods = number++ < COMPLETE_SYMBOLS;
+            boolean allPeriods = number++ < COMPLETE_SYMBOLS || Instrument.isDerived(symbol.getKey());
             for (var period : symbol.getValue().entrySet()) {
                 boolean longest = period.getKey().equals("1d");
                 if (!allPeriods && !longest) {

@@ -99,8 +99,7 @@ final class ScenarioRun implements AutoCloseable {
         List<String> settings = new ArrayList<>();
         cluster.forEach((key, value) -> settings.add("--" + key + "=" + value));
         if (ClusterProcesses.group(process).equals("data")) {
-            settings.add("--data.feed=" + file.toAbsolutePath());
-            settings.add("--data.file.speed=1x");
+            settings.addAll(environment.feedSettings(file));
             environment.disk().ifPresent(disk -> settings.add("--data.rejects.file=" + disk.resolve(process)));
         }
         if (ClusterProcesses.group(process).equals("classification")) {
@@ -145,6 +144,7 @@ final class ScenarioRun implements AutoCloseable {
         start("data-1");
         start("data-2");
         awaitOrThrow(processes::allReady);
+        environment.startFeed(ticks.seconds());
         awaitOrThrow(() -> observer.count().signals() > 0);
         feedStart = Clock.SYSTEM.millis();
         processes.news().start(processes::pages, ticks.seconds());

@@ -48,9 +48,6 @@ record Suite(GroupCommands groupCommands, TickFile ticks, Path folder, Consumer<
             suite.log().accept(scenario.name() + ": starting, logs in " + logs);
             try {
                 Files.createDirectories(logs);
-                ExpectedResult expected = scenario.needs() == Scenario.Needs.PYTHON
-                        ? ExpectedResult.of(file, logs.resolve("answer"), Optional.of(PythonEngine.write(logs)))
-                        : expectedResult;
                 try (ScenarioRun run = new ScenarioRun(
                         suite.groupCommands(),
                         file,
@@ -62,7 +59,8 @@ record Suite(GroupCommands groupCommands, TickFile ticks, Path folder, Consumer<
                     scenario.start().accept(run);
                     run.startFeed();
                     scenario.script().accept(run);
-                    return run.result(scenario.name(), expected);
+                    return run.result(
+                            scenario.name(), run.environment().ownResult(file).orElse(expectedResult));
                 }
             } catch (IOException | ExecutionException | InterruptedException | RuntimeException failed) {
                 return ScenarioResult.failed(scenario.name(), expectedResult, failed);

@@ -1,5 +1,6 @@
 package dev.bourse.chaos;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,19 @@ interface TestEnvironment extends AutoCloseable {
     /** The location of a process. */
     default ProcessLocation locationOf(String name) {
         return ProcessLocation.LOCAL;
+    }
+
+    /** The settings with which the data processes get their ticks. */
+    default List<String> feedSettings(Path file) {
+        return List.of("--data.feed=" + file.toAbsolutePath(), "--data.file.speed=1x");
+    }
+
+    /** Called when all processes are ready, with the duration of the ticks. */
+    default void startFeed(int seconds) {}
+
+    /** The expected result, if it differs from that of the built-in engines for the file. Called after the faults. */
+    default Optional<ExpectedResult> ownResult(Path file) throws IOException {
+        return Optional.empty();
     }
 
     /** Further settings of the classification processes. */

@@ -136,6 +136,7 @@ final class Packages {
         // The main thread of the failure suite.
         "dev.bourse.chaos.ScenarioRun",
         "dev.bourse.chaos.Observer",
+        "dev.bourse.chaos.ReplayedVenues",
         // The thread that reads a file, which cannot continue without the instrument.
         "dev.bourse.data.feed.RegistryInstruments",
         // The main thread of a command, while the previous rows are written.

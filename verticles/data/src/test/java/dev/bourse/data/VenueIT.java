@@ -2,10 +2,10 @@ package dev.bourse.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.chaos.venue.Dialect;
+import dev.bourse.chaos.venue.ReplayVenue;
+import dev.bourse.chaos.venue.Tape;
 import dev.bourse.data.file.SharedData;
-import dev.bourse.data.venue.Dialect;
-import dev.bourse.data.venue.ReplayVenue;
-import dev.bourse.data.venue.Tape;
 import dev.bourse.shared.bus.Stage;
 import dev.bourse.shared.cluster.Eventually;
 import dev.bourse.shared.cluster.Node;
@@ -20,7 +20,6 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +43,7 @@ final class VenueIT {
                     .map(dialect -> Tape.generated(dialect, 2_000, 1_723_161_255_000L))
                     .toList();
             List<ReplayVenue> venues = tapes.stream()
-                    .map(tape -> new ReplayVenue(node.vertx(), tape))
+                    .map(tape -> TestNode.await(ReplayVenue.start(node.vertx(), tape)))
                     .toList();
             venues.forEach(venue -> venue.refuse(1));
             follow(victim, venues);
@@ -74,7 +73,7 @@ final class VenueIT {
     void aRecordingOfBinanceStaysExactThroughFaults() throws IOException {
         Tape tape = Tape.recorded(SharedData.file("crypto/btcusdt_spot_20240808.gz"));
         try (TestNode data = cluster.start("data")) {
-            ReplayVenue venue = new ReplayVenue(data.node().vertx(), tape);
+            ReplayVenue venue = TestNode.await(ReplayVenue.start(data.node().vertx(), tape));
             follow(data, List.of(venue));
             playWithFaults(venue);
             venue.play(Integer.MAX_VALUE);
@@ -105,10 +104,7 @@ final class VenueIT {
     }
 
     private static void follow(TestNode node, List<ReplayVenue> venues) {
-        Map<String, String> values = new HashMap<>();
-        venues.forEach(venue -> venue.settings()
-                .forEach((key, value) -> values.merge(key, value, (before, more) -> before + "," + more)));
-        Settings settings = Settings.of(values);
+        Settings settings = Settings.of(ReplayVenue.settings(venues));
         DataOptions options = DataOptions.from(settings);
         assertThat(settings.faults()).isEmpty();
         TestNode.await(node.node().vertx().deployVerticle(new DataVerticle(node.node(), options)));

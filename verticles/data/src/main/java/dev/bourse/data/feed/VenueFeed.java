@@ -11,6 +11,7 @@ import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.flow.Backoff;
 import dev.bourse.shared.instrument.Instrument;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +37,7 @@ final class VenueFeed implements Feed {
 
     private static final Logger LOG = LoggerFactory.getLogger(VenueFeed.class);
     private static final long START_SECONDS = 2;
+    private static final long CLUSTER_START_SECONDS = 10;
     private static final Pattern SYMBOL = Pattern.compile("[A-Z0-9][A-Z0-9./_-]{0,31}");
 
     private final Venue venue;
@@ -84,17 +86,24 @@ final class VenueFeed implements Feed {
         return true;
     }
 
-    /** Waits briefly, so that the user learns of a wrong symbol. Other feeds must work while the venue is away. */
+    /**
+     * Waits briefly, so that the user learns of a wrong symbol. In a cluster it also waits for the books, since a
+     * process that takes over a market without its book misses quotes. Other feeds must work while the venue is away.
+     */
     @Override
     public Future<Void> start(FeedContext context) {
         VenueClient client = new VenueClient(context.node(), Objects.requireNonNull(options));
         counters = new RecordCounters(context.rejections());
         shared = new VenueSession.Shared(context.node(), venue, client, new LiveIntake(context), counters);
-        Future<?> lookups = Future.all(
+        Future<?> lookups = Future.join(
                 symbols.stream().map(symbol -> list(symbol, client.backoff())).toList());
+        Vertx vertx = context.node().vertx();
+        Future<?> ready = lookups.transform(ended -> vertx.isClustered()
+                ? Future.all(sessions.stream().map(VenueSession::firstBook).toList())
+                : Future.succeededFuture());
+        long seconds = vertx.isClustered() ? CLUSTER_START_SECONDS : START_SECONDS;
         // The timeout of a composite future would continue on another thread.
-        return Future.any(lookups, context.node().vertx().timer(START_SECONDS, TimeUnit.SECONDS))
-                .mapEmpty();
+        return Future.any(ready, vertx.timer(seconds, TimeUnit.SECONDS)).mapEmpty();
     }
 
     @Override

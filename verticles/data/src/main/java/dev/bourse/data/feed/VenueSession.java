@@ -19,6 +19,7 @@ import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.telemetry.Counter;
 import dev.bourse.shared.telemetry.Telemetry;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -54,6 +55,7 @@ final class VenueSession implements VenueConnection.Listener {
     private final Counter bookResets;
     private final Counter recovered;
     private final Counter missed;
+    private final Promise<Void> firstBook = Promise.promise();
 
     /** Null while the session stands by. */
     private @Nullable MessageConsumer<Integer> queries;
@@ -102,6 +104,11 @@ final class VenueSession implements VenueConnection.Listener {
 
     Instrument instrument() {
         return instrument;
+    }
+
+    /** Completes when the first book has arrived, or the first connection has failed. */
+    Future<Void> firstBook() {
+        return firstBook.future();
     }
 
     /** Passes on the ticks after a position. */
@@ -169,6 +176,7 @@ final class VenueSession implements VenueConnection.Listener {
         LOG.warn("{}: {}, connecting again in {} ms", name, reason, pauseMillis);
         reconnects.increment();
         market.disconnected();
+        firstBook.tryComplete();
     }
 
     /** Offers the ticks that are due, and requests what is missing. */
@@ -182,7 +190,9 @@ final class VenueSession implements VenueConnection.Listener {
                 tradeRepair.run(this::fetchTrades);
             }
         }
-        if (!market.book().isValid()) {
+        if (market.book().isValid()) {
+            firstBook.tryComplete();
+        } else {
             snapshot.ifPresent(request -> bookRepair.run(() -> fetchBook(request)));
         }
     }
@@ -194,7 +204,7 @@ final class VenueSession implements VenueConnection.Listener {
     private void apply(VenueEvent event) {
         if (!isOwner() && !(event instanceof VenueEvent.Levels)) {
             if (event instanceof VenueEvent.Trade trade) {
-                trades.standBy(trade);
+                market.standBy(trade);
             }
             return;
         }

@@ -2,6 +2,7 @@ package dev.bourse.data.venue;
 
 import dev.bourse.data.record.LiveTick;
 import java.util.ArrayDeque;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +34,7 @@ public final class QuoteSequence {
         }
     }
 
-    private record Kept(Place place, LiveTick quote) {}
+    private record Kept(Place place, LiveTick quote, OptionalLong afterTrade) {}
 
     /** @param missed runs if a quote is passed on, and those before it were dropped */
     public QuoteSequence(Runnable missed) {
@@ -53,13 +54,17 @@ public final class QuoteSequence {
         }
     }
 
-    /** Adds a quote that is not older than the others. */
-    void add(LiveTick quote) {
+    /**
+     * Adds a quote that is not older than the others.
+     *
+     * @param afterTrade id of the trade before it, empty if its connection has had none
+     */
+    void add(LiveTick quote, OptionalLong afterTrade) {
         if (passed.size() + waiting.size() == KEPT) {
             dropped = (passed.isEmpty() ? waiting : passed).remove().place();
         }
         newest = new Place(quote.time(), quote.time() == newest.time() ? newest.number() + 1 : 1);
-        waiting.add(new Kept(newest, quote));
+        waiting.add(new Kept(newest, quote, afterTrade));
     }
 
     /** The quote to pass on, null if there is none. */
@@ -69,6 +74,14 @@ public final class QuoteSequence {
             passed.add(waiting.remove());
         }
         return waiting.isEmpty() ? null : waiting.element().quote();
+    }
+
+    /** Whether the venue has sent the result of {@link #next} before a trade. If that is unknown, the times decide. */
+    boolean isNextBefore(VenueEvent.Trade trade) {
+        Kept next = waiting.element();
+        return next.afterTrade().isPresent()
+                ? next.afterTrade().getAsLong() < trade.id()
+                : next.quote().time() < trade.time();
     }
 
     /** The result of {@link #next} was passed on. */

@@ -53,7 +53,7 @@ public final class TradeSequence {
     }
 
     /** Keeps a trade while another process passes them on. */
-    public void standBy(Trade trade) {
+    void standBy(Trade trade) {
         if (recent.size() == MOST_RECENT) {
             recent.remove();
         }

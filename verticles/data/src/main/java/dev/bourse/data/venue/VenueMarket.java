@@ -14,6 +14,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -32,6 +33,8 @@ public final class VenueMarket {
     private final VenueBook book = new VenueBook();
     private List<Level> quotedBid = List.of();
     private List<Level> quotedAsk = List.of();
+    /** The id of the last trade on this connection. */
+    private OptionalLong streamed = OptionalLong.empty();
 
     /** @param latest the latest time that a tick may have now, in milliseconds since 1970 */
     public VenueMarket(
@@ -55,6 +58,7 @@ public final class VenueMarket {
     public Optional<String> apply(VenueEvent event) {
         switch (event) {
             case Trade trade -> {
+                streamed = OptionalLong.of(trade.id());
                 if (!trades.add(trade)) {
                     count(RecordVerdict.REPEATED, "");
                 }
@@ -72,20 +76,27 @@ public final class VenueMarket {
         return Optional.empty();
     }
 
+    /** Keeps a trade while another process passes them on. */
+    public void standBy(Trade trade) {
+        streamed = OptionalLong.of(trade.id());
+        trades.standBy(trade);
+    }
+
     /** The connection is lost, and with it the book. */
     public void disconnected() {
         book.invalidate();
+        streamed = OptionalLong.empty();
     }
 
     /**
-     * Passes on the ticks that are due. Those that have waited are in the order of their times, and a quote never
+     * Passes on the ticks that are due. Those that have waited keep the order of the stream, and a quote never
      * overtakes missing trades.
      *
      * @param target returns false if it has no room. The next call offers the tick again
      */
     public void drain(Predicate<LiveTick> target) {
         for (Trade trade = trades.next(); trade != null; trade = trades.next()) {
-            if (!drainQuotes(trade.time(), target)) {
+            if (!drainQuotes(trade, target)) {
                 return;
             }
             LiveTick tick = tick(
@@ -100,12 +111,14 @@ public final class VenueMarket {
             trades.advance(trade);
         }
         if (!trades.hasGap()) {
-            drainQuotes(Long.MAX_VALUE, target);
+            drainQuotes(null, target);
         }
     }
 
-    private boolean drainQuotes(long before, Predicate<LiveTick> target) {
-        for (LiveTick quote = quotes.next(); quote != null && quote.time() < before; quote = quotes.next()) {
+    private boolean drainQuotes(@Nullable Trade before, Predicate<LiveTick> target) {
+        for (LiveTick quote = quotes.next();
+                quote != null && (before == null || quotes.isNextBefore(before));
+                quote = quotes.next()) {
             if (!target.test(quote)) {
                 return false;
             }
@@ -137,7 +150,7 @@ public final class VenueMarket {
         LiveTick bid = side(bestBid, TickFlags.BID | TickFlags.NO_LAST);
         LiveTick ask = side(bestAsk, TickFlags.ASK | TickFlags.NO_LAST);
         if (bid != null && ask != null) {
-            quotes.add(bid.withAsk(ask));
+            quotes.add(bid.withAsk(ask), streamed);
             quotedBid = bestBid;
             quotedAsk = bestAsk;
         }

@@ -3,6 +3,8 @@ package dev.bourse.data.venue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bourse.chaos.venue.Dialect;
+import dev.bourse.chaos.venue.Tape;
 import dev.bourse.data.file.SharedData;
 import dev.bourse.data.record.RecordCounters;
 import dev.bourse.data.record.RejectionListener;
@@ -66,6 +68,19 @@ final class VenueMarketTest {
         receive(new Heartbeat(22));
 
         assertThat(events).containsExactly("trade 21", "quote 4 7", "quote 5 7", "trade 22");
+    }
+
+    @Test
+    void aNewOwnerKeepsTheOrderOfTheStream() {
+        market.standBy(trade(11));
+        market.apply(levels(true, 3, 7, new Unchecked()));
+        market.standBy(trade(12));
+        market.apply(levels(true, 4, 7, new Unchecked()));
+
+        trades.continueAfter(10, 1_000);
+        receive(new Heartbeat(12));
+
+        assertThat(events).containsExactly("trade 11", "quote 3 7", "trade 12", "quote 4 7");
     }
 
     @Test

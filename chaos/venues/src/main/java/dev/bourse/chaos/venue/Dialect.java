@@ -1,7 +1,7 @@
-package dev.bourse.data.venue;
+package dev.bourse.chaos.venue;
 
-import dev.bourse.data.venue.Tape.Change;
-import dev.bourse.data.venue.Tape.Fill;
+import dev.bourse.chaos.venue.Tape.Change;
+import dev.bourse.chaos.venue.Tape.Fill;
 import io.vertx.core.http.HttpServerRequest;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -188,7 +188,7 @@ public enum Dialect {
     abstract String answer(HttpServerRequest request, List<Fill> fills, Change book);
 
     /** Replaces single quotes by double ones, and each question mark by a value. */
-    static String json(String template, Object... values) {
+    public static String json(String template, Object... values) {
         StringBuilder out = new StringBuilder();
         int next = 0;
         for (String part : template.replace('\'', '"').split("\\?", -1)) {

@@ -1,4 +1,4 @@
-package dev.bourse.data.venue;
+package dev.bourse.chaos.venue;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -26,9 +26,15 @@ import org.jspecify.annotations.Nullable;
  * @param book the levels before the first message
  */
 public record Tape(Dialect dialect, Change book, List<Entry> entries) {
-    /** A message and what it reports. */
+    /** The rate of a generated tape. */
+    public static final int TRADES_A_SECOND = 100;
+
+    /** A message and what it reports. The time is in milliseconds since 1970, 0 if the message has none. */
     public record Entry(
-            String text, @Nullable Fill fill, @Nullable Change change) {}
+            long time,
+            String text,
+            @Nullable Fill fill,
+            @Nullable Change change) {}
 
     /** A trade. */
     public record Fill(long id, long time, BigDecimal price, BigDecimal size, boolean buy) {}
@@ -40,6 +46,7 @@ public record Tape(Dialect dialect, Change book, List<Entry> entries) {
             this(number, new TreeMap<>(Comparator.reverseOrder()), new TreeMap<>());
         }
 
+        /** The levels after further changes. */
         public Change then(List<Change> changes) {
             Change sum = new Change(changes.isEmpty() ? number : changes.getLast().number);
             Stream.concat(Stream.of(this), changes.stream()).forEach(change -> {
@@ -58,14 +65,14 @@ public record Tape(Dialect dialect, Change book, List<Entry> entries) {
         Change book = new Change(1);
         List<Entry> entries = new ArrayList<>();
         for (int step = 0; step < trades; step++) {
-            long time = start + step / 2 * 200L;
+            long time = start + step / 2 * (2_000L / TRADES_A_SECOND);
             Fill fill = new Fill(500L + step, time, price(random.nextInt(-3, 4)), size(random), random.nextBoolean());
             Change change = new Change(book.number + 1);
             change.bids.put(price(-random.nextInt(1, 9)), step % 5 == 4 ? new BigDecimal("0.00000000") : size(random));
             change.asks.put(price(random.nextInt(1, 9)), size(random));
             book = book.then(List.of(change));
-            entries.add(new Entry(dialect.trade(fill), fill, null));
-            entries.add(new Entry(dialect.change(time, change, book), null, change));
+            entries.add(new Entry(time, dialect.trade(fill), fill, null));
+            entries.add(new Entry(time, dialect.change(time, change, book), null, change));
         }
         return new Tape(dialect, new Change(1), entries);
     }
@@ -85,6 +92,7 @@ public record Tape(Dialect dialect, Change book, List<Entry> entries) {
                     book = change(message, "lastUpdateId", "bids", "asks");
                 } else {
                     entries.add(new Entry(
+                            data.getLong("E", 0L),
                             text,
                             data.containsKey("t") ? fill(data) : null,
                             data.containsKey("U") ? change(data, "u", "b", "a") : null));
