@@ -242,6 +242,7 @@ public final class GatewayGroup implements Group {
                         .orElseGet(() -> ExchangeConnection.remote(
                                 address, ProcessRole.GATEWAY, name, timeout, GatewayGroup::warn)),
                 snapshots,
+                clock,
                 new CommandLatency(clock, telemetry));
         telemetry.gauge(
                 "gateway.exchange.connected",

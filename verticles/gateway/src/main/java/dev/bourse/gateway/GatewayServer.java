@@ -255,7 +255,7 @@ public final class GatewayServer extends VerticleBase {
         telemetry.gauge("gateway.outputs.waiting", "outputs that wait to be applied to the model", outputQueue::size);
         exchangeService = service;
         telemetry.health().ready("outputs", () -> readiness(service));
-        access.outputs().follow(outputQueue);
+        access.outputs().follow(service, outputQueue);
         vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> service.snapshot(access.snapshots(), outputQueue));
         service.begin();
     }

@@ -1,6 +1,5 @@
 package dev.bourse.fix.session;
 
-import dev.bourse.exchange.follow.ModelStart;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.OutputsPurgedException;
 import dev.bourse.fix.order.ReportRouter;
@@ -181,11 +180,6 @@ final class OutputFeed {
                 }
                 add(session);
             }
-        }
-
-        @Override
-        public Runnable begin(ModelStart start) {
-            throw new IllegalStateException("a replay has no model");
         }
 
         /** Ends the replay, and returns its sessions. */

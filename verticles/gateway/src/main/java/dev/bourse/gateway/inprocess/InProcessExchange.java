@@ -1,13 +1,12 @@
 package dev.bourse.gateway.inprocess;
 
 import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.follow.ModelStart;
-import dev.bourse.exchange.follow.OutputFollower;
 import dev.bourse.exchange.session.Messages;
-import dev.bourse.exchange.state.ExchangeModel;
+import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.port.ExchangeFailure;
+import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;
 import dev.bourse.shared.time.Clock;
 import io.vertx.core.Future;
@@ -34,7 +33,7 @@ public final class InProcessExchange implements Exchange, Outputs {
     private final Clock clock;
     private final int storedOutputs;
     private final List<byte[]> outputs = new ArrayList<>();
-    private final List<OutputFollower> followers = new ArrayList<>();
+    private final List<OutputQueue> followers = new ArrayList<>();
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[0]);
     private long deleted;
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
@@ -69,12 +68,13 @@ public final class InProcessExchange implements Exchange, Outputs {
     }
 
     @Override
-    public void follow(OutputFollower follower) {
+    public void follow(Owner owner, OutputQueue follower) {
         thread.execute(() -> {
-            follower.begin(
-                    deleted == 0
-                            ? ModelStart.first()
-                            : new ModelStart(ModelStart.Kind.WORLD, core.outputNumber(), 0, this::seed));
+            ReadModel model = owner.newModel();
+            if (deleted > 0) {
+                model.seed(core.view().exchangeState());
+            }
+            follower.execute(() -> owner.adopt(model));
             for (long number = deleted == 0 ? 1 : core.outputNumber() + 1; number <= core.outputNumber(); number++) {
                 deliver(number, outputs.get((int) (number - 1)), follower);
             }
@@ -117,11 +117,7 @@ public final class InProcessExchange implements Exchange, Outputs {
         return new CommittedAnswer(core.commandNumber(), first, caused.size(), messages.toByteArray(), true);
     }
 
-    private void seed(ExchangeModel model) {
-        model.seed(core.view().exchangeState());
-    }
-
-    private void deliver(long number, byte[] output, OutputFollower consumer) {
+    private void deliver(long number, byte[] output, OutputQueue consumer) {
         message.wrap(output);
         consumer.onOutput(number, message, 0, output.length);
     }

@@ -3,46 +3,44 @@ package dev.bourse.gateway.link;
 import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.exchange.client.ExchangeConnection;
+import dev.bourse.exchange.follow.ModelHost;
 import dev.bourse.exchange.follow.ModelSnapshots;
-import dev.bourse.exchange.follow.ModelSubscription;
-import dev.bourse.exchange.follow.OutputFollower;
+import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.port.Exchange;
+import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;
+import dev.bourse.shared.time.Clock;
 import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.IdleStrategy;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The gateway's connection to the sequencer. An answer means that a majority of the nodes has committed the command,
- * and that it was applied. Commands and outputs share a connection, and a separate thread reads the outputs. If the
+ * and that it was applied. Commands and outputs share a connection, and a {@link ModelHost} reads the outputs. If the
  * connection breaks, the link opens another one and continues after the last output. Commands without an answer then
  * have an unknown outcome.
  */
 public final class SequencerLink implements Exchange, Outputs {
     private static final int QUEUE_BYTES = 1 << 20;
-    private static final long MAX_PARK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Supplier<ExchangeConnection> opener;
     private final ConnectedOutputs.Connections source = new ConnectedOutputs.Connections(this::connect, this::send);
     private final ModelSnapshots snapshots;
     private final PendingCommands commands;
     private final Promise<Void> ended = Promise.promise();
-    private final IdleStrategy idle = new BackoffIdleStrategy(0, 0, 1_000, MAX_PARK_NANOS);
+    private final Clock clock;
     private volatile @Nullable ExchangeClient client;
-    private volatile @Nullable ModelSubscription following;
-    private volatile boolean closed;
+    private volatile @Nullable Host host;
+    private boolean closed;
     private final AtomicLong connections = new AtomicLong();
-    private boolean started;
 
     /**
      * Creates a link that connects when {@link #follow} is called.
@@ -50,7 +48,9 @@ public final class SequencerLink implements Exchange, Outputs {
      * @param opener opens a connection for this link. Blocks, and throws if there is no node to connect to
      * @param snapshots snapshots of the model that follows the outputs
      */
-    public SequencerLink(Supplier<ExchangeConnection> opener, ModelSnapshots snapshots, CommandLatency latency) {
+    public SequencerLink(
+            Supplier<ExchangeConnection> opener, ModelSnapshots snapshots, Clock clock, CommandLatency latency) {
+        this.clock = clock;
         commands = new PendingCommands(latency);
         this.opener = opener;
         this.snapshots = snapshots;
@@ -89,25 +89,29 @@ public final class SequencerLink implements Exchange, Outputs {
     }
 
     @Override
-    public synchronized void follow(OutputFollower follower) {
-        if (started || closed) {
+    public synchronized void follow(Owner owner, OutputQueue queue) {
+        if (host != null || closed) {
             throw new IllegalStateException("outputs can be followed only once");
         }
-        started = true;
-        ModelSubscription begun = new ModelSubscription(source, snapshots, follower);
-        following = begun;
-        Thread thread = new Thread(() -> run(begun, follower), "gateway-outputs");
-        thread.setDaemon(true);
-        thread.start();
+        Host begun = new Host(owner, queue);
+        host = begun;
+        begun.start();
     }
 
     /** Starts to close the link. {@link #ended} completes when it is closed. */
     @Override
     public synchronized void close() {
-        closed = true;
-        if (!started) {
+        Host begun = host;
+        if (begun == null) {
             ended.tryComplete();
+        } else if (!closed) {
+            // Closing waits for the host's thread, which neither an event loop nor that thread may do.
+            Thread.ofPlatform().name("gateway-link-close").start(() -> {
+                begun.close();
+                ended.tryComplete();
+            });
         }
+        closed = true;
     }
 
     /** Completes when the link is closed. */
@@ -123,7 +127,7 @@ public final class SequencerLink implements Exchange, Outputs {
 
     /** The state of commands and outputs, for people. */
     public String state() {
-        ModelSubscription begun = following;
+        Host begun = host;
         return commands.state() + "; " + (begun == null ? "not connected yet" : begun.state());
     }
 
@@ -139,31 +143,19 @@ public final class SequencerLink implements Exchange, Outputs {
 
     /** The number of outputs that were deleted before the link had read them. */
     public long missed() {
-        ModelSubscription begun = following;
-        return begun == null ? 0 : begun.missed();
+        Host begun = host;
+        return begun == null ? 0 : begun.missedOutputs();
     }
 
     /** How often the model was initialized from the state of the exchange. */
     public long seeds() {
-        ModelSubscription begun = following;
-        return begun == null ? 0 : begun.worlds();
+        Host begun = host;
+        return begun == null ? 0 : begun.seeds();
     }
 
     /** The number of commands without an answer. */
     public int pending() {
         return commands.size();
-    }
-
-    private void run(ModelSubscription begun, OutputFollower follower) {
-        try (begun) {
-            while (!closed) {
-                idle.idle(begun.poll());
-            }
-        } catch (RuntimeException failure) {
-            follower.end(failure);
-        } finally {
-            ended.tryComplete();
-        }
     }
 
     private ExchangeConnection connect() {
@@ -186,5 +178,36 @@ public final class SequencerLink implements Exchange, Outputs {
             commands.onConnection(false, "the connection was closed");
             commands.failAll("the connection was lost");
         };
+    }
+
+    /** Hands the model and its outputs to the gateway's context, so that a request needs no other thread. */
+    private final class Host extends ModelHost<ReadModel> {
+        private static final int LEAST_QUERIES = 2;
+
+        private final Owner owner;
+        private final OutputQueue queue;
+
+        Host(Owner owner, OutputQueue queue) {
+            super(source, snapshots, owner::newModel, clock, LEAST_QUERIES);
+            this.owner = owner;
+            this.queue = queue;
+        }
+
+        @Override
+        protected void begin(ReadModel fresh) {
+            queue.execute(() -> owner.adopt(fresh));
+        }
+
+        @Override
+        protected void apply(long output, DirectBuffer buffer, int offset, int length) {
+            queue.onOutput(output, buffer, offset, length);
+        }
+
+        /** Also ends the commands, since they may reach another exchange. */
+        @Override
+        protected void onStopped(RuntimeException fault) {
+            SequencerLink.this.close();
+            queue.end(fault);
+        }
     }
 }

@@ -1,7 +1,6 @@
 package dev.bourse.gateway.port;
 
-import dev.bourse.exchange.follow.ModelStart;
-import dev.bourse.exchange.follow.OutputFollower;
+import dev.bourse.exchange.output.NumberedOutputConsumer;
 import io.vertx.core.Context;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * waits. The context takes a limited number of outputs at a time, so that requests are not delayed. It takes none while
  * the queue is on hold.
  */
-public final class OutputQueue implements OutputFollower {
+public final class OutputQueue implements NumberedOutputConsumer {
     private static final int MAX_BATCH = 512;
 
     private final ArrayBlockingQueue<Output> queue;
@@ -47,14 +46,14 @@ public final class OutputQueue implements OutputFollower {
         put(new Output(number, message, null));
     }
 
-    @Override
-    public void begin(ModelStart start) {
-        put(new Output(start.number(), new byte[0], target.begin(start)));
+    /** Runs an action on the context, in order with the outputs. */
+    public void execute(Runnable action) {
+        put(new Output(0, new byte[0], action));
     }
 
-    @Override
+    /** No more outputs follow. */
     public void end(RuntimeException reason) {
-        put(new Output(0, new byte[0], () -> target.onEnd(reason)));
+        execute(() -> target.onEnd(reason));
     }
 
     /** Delivers nothing until {@link #release}. Called on the context. */

@@ -1,27 +1,27 @@
 package dev.bourse.gateway.port;
 
-import dev.bourse.exchange.follow.ModelStart;
-import dev.bourse.exchange.follow.OutputFollower;
+import dev.bourse.gateway.model.ReadModel;
 import org.agrona.DirectBuffer;
 
 /** The outputs of the exchange by number, each once and without gaps. */
 public interface Outputs extends AutoCloseable {
-    /** Gives the follower its start, and then all outputs after it until this is closed. */
-    void follow(OutputFollower follower);
+    /** Starts a model, and puts it and all later outputs into the queue of its owner, until this is closed. */
+    void follow(Owner owner, OutputQueue queue);
 
     @Override
     void close();
 
-    /** Builds a model from outputs on a context. An {@link OutputQueue} delivers them. */
-    interface Consumer {
-        /**
-         * Called before the first output, and again after outputs were lost permanently. Runs on the reader's thread,
-         * where it fills a new model.
-         *
-         * @return replaces the model with the new one, called in order with the outputs
-         */
-        Runnable begin(ModelStart start);
+    /** Keeps the read model on a context. */
+    interface Owner extends Consumer {
+        /** Creates an empty model, which the reader's thread fills. Thread-safe. */
+        ReadModel newModel();
 
+        /** Replaces the model before the first output, and again after outputs were lost permanently. */
+        void adopt(ReadModel fresh);
+    }
+
+    /** Receives outputs on a context. An {@link OutputQueue} delivers them. */
+    interface Consumer {
         /**
          * Applies the next output.
          *

@@ -1,7 +1,6 @@
 package dev.bourse.gateway.service;
 
 import dev.bourse.exchange.follow.ModelSnapshots;
-import dev.bourse.exchange.follow.ModelStart;
 import dev.bourse.exchange.output.LastOutput;
 import dev.bourse.exchange.output.NumberedOutputConsumer;
 import dev.bourse.exchange.protocol.RejectReason;
@@ -41,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * Sends commands to the exchange, and maintains the read model of its outputs. Commands in flight are limited, and have
  * a timeout. Callers can wait until the model has the outputs of a command. Runs on the gateway's context.
  */
-public final class ExchangeService implements Outputs.Consumer {
+public final class ExchangeService implements Outputs.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(ExchangeService.class);
 
     private final Backoff pauses =
@@ -80,7 +79,7 @@ public final class ExchangeService implements Outputs.Consumer {
         this.vertx = vertx;
         this.exchange = exchange;
         this.limits = limits;
-        model = new ReadModel(limits.bounds(), event -> listeners.forEach(listener -> listener.accept(event)));
+        model = newModel();
         unanswered = telemetry.counter("gateway.commands.unanswered", "commands whose outcome is unknown");
         overloaded = telemetry.counter("gateway.commands.refused", "commands rejected because too many were in flight");
         telemetry.gauge("gateway.commands.under.way", "commands in flight", () -> inFlight);
@@ -238,11 +237,8 @@ public final class ExchangeService implements Outputs.Consumer {
     }
 
     @Override
-    public Runnable begin(ModelStart start) {
-        ReadModel fresh =
-                new ReadModel(limits.bounds(), event -> listeners.forEach(listener -> listener.accept(event)));
-        start.fill(fresh);
-        return () -> adopt(fresh);
+    public ReadModel newModel() {
+        return new ReadModel(limits.bounds(), event -> listeners.forEach(listener -> listener.accept(event)));
     }
 
     @Override
@@ -261,7 +257,8 @@ public final class ExchangeService implements Outputs.Consumer {
         waiting.wake(number);
     }
 
-    private void adopt(ReadModel fresh) {
+    @Override
+    public void adopt(ReadModel fresh) {
         boolean wasUsed = model.applied() > 0;
         model = fresh;
         last = new LastOutput();

@@ -15,13 +15,15 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs a model of the exchange's outputs on its own thread. The thread starts the model, applies the outputs, runs
  * queries between them and takes snapshots.
+ *
+ * <p>A subclass can hand the model to another thread in {@link #begin}, and its outputs in {@link #apply}. That thread
+ * then runs the queries and takes the snapshots.
  *
  * <p>An error in the outputs stops the model until {@link #restart}, and {@link #failure} returns the reason. All
  * methods are thread-safe, except those that a subclass overrides or that are protected.
@@ -30,8 +32,6 @@ import org.slf4j.LoggerFactory;
  */
 public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ModelHost.class);
-    /** Maximum time for queries between two polls for outputs, unless a single query takes longer. */
-    private static final long QUERY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     /** The model has caught up if its last output is younger than this, or if no other output follows for a while. */
     private static final long CAUGHT_UP_MICROS = TimeUnit.SECONDS.toMicros(1);
 
@@ -44,7 +44,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
     private final ModelSnapshots snapshots;
     private final Supplier<M> models;
     private final Clock clock;
-    private final ManyToOneConcurrentArrayQueue<Consumer<M>> queries;
+    private final ModelQueries<M> queries;
     private final AgentRunner runner;
     private M model;
     private LastOutput last = new LastOutput();
@@ -70,7 +70,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
         this.snapshots = snapshots;
         this.models = models;
         this.clock = clock;
-        queries = new ManyToOneConcurrentArrayQueue<>(maxQueries);
+        queries = new ModelQueries<>(maxQueries);
         model = models.get();
         subscription = new ModelSubscription(outputs, snapshots, new Follower());
         runner = new AgentRunner(
@@ -106,7 +106,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
                 "the model has the complete history after this output, 0 for all outputs",
                 () -> since,
                 of);
-        telemetry.gauge("reader.outputs.missed", "outputs purged before the model read them", subscription::missed, of);
+        telemetry.gauge("reader.outputs.missed", "outputs purged before the model read them", this::missedOutputs, of);
         telemetry.health().ready(name, () -> {
             String state = failure.orElseGet(this::state);
             return failure.isEmpty() && caughtUp ? Health.Status.up(state) : Health.Status.down(state);
@@ -128,6 +128,16 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
         return number;
     }
 
+    /** Returns how many outputs were purged before the model read them. */
+    public final long missedOutputs() {
+        return subscription.missed();
+    }
+
+    /** Returns how often the model was started from the state of the exchange. */
+    public final long seeds() {
+        return subscription.worlds();
+    }
+
     /**
      * Queues a query of the model. All three functions are called on the model's thread.
      *
@@ -137,17 +147,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
      * @return false if too many queries wait or the thread has ended. No function is called then
      */
     public final <T> boolean ask(Function<M, T> query, Consumer<T> answer, Consumer<RuntimeException> failed) {
-        return !ended
-                && queries.offer(queried -> {
-                    T found;
-                    try {
-                        found = query.apply(queried);
-                    } catch (RuntimeException fault) {
-                        failed.accept(fault);
-                        return;
-                    }
-                    answer.accept(found);
-                });
+        return !ended && queries.offer(query, answer, failed);
     }
 
     /** Returns the number of the last applied output. During {@link #update}, it is ahead of {@link #number}. */
@@ -178,6 +178,15 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
     /** Called when a new model replaces the previous one. */
     protected void begin(M fresh) {}
 
+    /** Applies an output to the model, and makes it part of the next snapshot. */
+    protected void apply(long output, DirectBuffer buffer, int offset, int length) {
+        model.onOutput(buffer, offset, length);
+        last.take(output, buffer, offset, length);
+    }
+
+    /** Called when an error has stopped the model. */
+    protected void onStopped(RuntimeException fault) {}
+
     /**
      * Called after each poll for outputs, even if there were none. The model may be changed.
      *
@@ -199,7 +208,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
     private final class Work implements Agent {
         @Override
         public int doWork() {
-            int done = answer();
+            int done = queries.answer(model);
             if (restart) {
                 restart = false;
                 stopped = false;
@@ -226,18 +235,9 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
                 failure = reason;
                 LOG.error("{}", reason.get(), fault);
             }
-        }
-
-        private int answer() {
-            int answered = 0;
-            long end = System.nanoTime() + QUERY_NANOS;
-            Consumer<M> query = queries.poll();
-            while (query != null) {
-                query.accept(model);
-                answered++;
-                query = System.nanoTime() < end ? queries.poll() : null;
+            if (stopped) {
+                onStopped(fault);
             }
-            return answered;
         }
 
         private int follow() {
@@ -292,8 +292,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
 
         @Override
         public void onOutput(long next, DirectBuffer buffer, int offset, int length) {
-            model.onOutput(buffer, offset, length);
-            last.take(next, buffer, offset, length);
+            apply(next, buffer, offset, length);
         }
     }
 }

@@ -17,7 +17,4 @@ public interface OutputFollower extends NumberedOutputConsumer {
      *     then tried
      */
     void begin(ModelStart start);
-
-    /** Called when no more outputs follow, for example because the exchange was replaced by another one. */
-    default void end(RuntimeException why) {}
 }
