@@ -1,5 +1,6 @@
 package dev.bourse.bench.process;
 
+import dev.bourse.shared.process.ChildProcess;
 import dev.bourse.shared.process.JavaCommand;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -38,9 +39,8 @@ public final class ChildJvm implements AutoCloseable {
             command.add(argument.toString());
         }
         try {
-            return new ChildJvm(new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start());
+            return new ChildJvm(ChildProcess.withoutLog(
+                    new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT)));
         } catch (IOException failed) {
             throw new UncheckedIOException("cannot start a second JVM: " + command, failed);
         }

@@ -6,6 +6,7 @@ import dev.bourse.exchange.access.SignedTransport;
 import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.sequencer.NodeOptions;
 import dev.bourse.exchange.sequencer.SequencerNode;
+import dev.bourse.shared.process.ChildProcess;
 import dev.bourse.shared.process.JavaCommand;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
@@ -178,10 +179,9 @@ public final class SequencerBench {
                 ManagementFactory.getRuntimeMXBean().getInputArguments().toArray(String[]::new));
         command.addAll(List.of(
                 BenchNode.Kind.EXCHANGE.name(), directory.toString(), String.valueOf(node), "3", String.valueOf(port)));
-        return new ProcessBuilder(command)
+        return ChildProcess.withoutLog(new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+                .redirectError(ProcessBuilder.Redirect.INHERIT));
     }
 
     private void measure(String name, LoadClient client) {

@@ -169,6 +169,14 @@ final class ArchitectureRules {
                 .because("a clock is a parameter, so that a test can use its own");
     }
 
+    ArchRule onlyChildProcessStartsProcesses() {
+        return noClasses()
+                .that()
+                .doNotHaveFullyQualifiedName(root + ".shared.process.ChildProcess")
+                .should(accessTargetWhere(ForbiddenCalls.START_A_PROCESS))
+                .because("all child processes start in one way");
+    }
+
     ArchRule noCodeSleeps() {
         return noClasses()
                 .that(resideInAPackage(root + ".."))

@@ -67,6 +67,11 @@ class ArchitectureRulesTest {
     }
 
     @Test
+    void codeThatStartsAProcessIsFound() {
+        assertThat(offenders(rules.onlyChildProcessStartsProcesses())).containsExactly("ProcessStarter");
+    }
+
+    @Test
     void codeThatSleepsIsFound() {
         assertThat(offenders(rules.noCodeSleeps())).containsExactly("Sleeper");
     }

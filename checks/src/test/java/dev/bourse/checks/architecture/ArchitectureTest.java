@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.Location;
 import dev.bourse.checks.Repository;
 import java.io.IOException;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +27,7 @@ class ArchitectureTest {
     private static final String ROOT = "dev.bourse";
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(location -> !location.contains("jmh_generated"))
-            .importPaths(classFolders());
+            .importPaths(classFolders("classes"));
 
     private final ArchitectureRules rules = new ArchitectureRules(ROOT, Packages::isWiring, Packages.WIRING_IN_CORE);
 
@@ -88,6 +90,16 @@ class ArchitectureTest {
     @Test
     void timeOfDayComesFromTheClock() {
         rules.timeOfDayComesFromTheClock(Packages.CLOCKS).check(CLASSES);
+    }
+
+    @Test
+    void onlyChildProcessStartsProcessesEvenInTests() {
+        JavaClasses tests = new ClassFileImporter()
+                .withImportOption(location -> !location.contains("/violation/") && mentionsProcesses(location))
+                .importPaths(classFolders("test-classes"));
+
+        rules.onlyChildProcessStartsProcesses().check(CLASSES);
+        rules.onlyChildProcessStartsProcesses().check(tests);
     }
 
     @Test
@@ -155,13 +167,23 @@ class ArchitectureTest {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Importing all tests would take seconds. */
+    private static boolean mentionsProcesses(Location type) {
+        try {
+            return Files.readString(Path.of(type.asURI()), StandardCharsets.ISO_8859_1)
+                    .contains("java/lang/Process");
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
     /** Not the class path, on which the manifests name each jar many times. */
-    private static List<Path> classFolders() {
+    private static List<Path> classFolders(String name) {
         try {
             return Pattern.compile("<module>(.+)</module>")
                     .matcher(Files.readString(Repository.root().resolve("pom.xml")))
                     .results()
-                    .map(module -> Repository.root().resolve(module.group(1)).resolve("target/classes"))
+                    .map(module -> Repository.root().resolve(module.group(1)).resolve("target/" + name))
                     .toList();
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);

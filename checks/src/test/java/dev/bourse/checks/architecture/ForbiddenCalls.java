@@ -62,6 +62,12 @@ final class ForbiddenCalls {
                     && target.getRawParameterTypes().size() > 8
                     && !access.getOrigin().getName().equals("build"));
 
+    static final DescribedPredicate<JavaAccess<?>> START_A_PROCESS = describe(
+            "start a process",
+            access -> is(access, ProcessBuilder.class, "start")
+                    || is(access, ProcessBuilder.class, "startPipeline")
+                    || is(access, Runtime.class, "exec"));
+
     private ForbiddenCalls() {}
 
     private static boolean is(JavaAccess<?> access, Class<?> owner, String name) {

@@ -31,8 +31,8 @@ public record ChildProcess(Process process, CompletableFuture<Void> logged) {
         RotatingLog file = new RotatingLog("file-" + log.getFileName(), log, LOG_BYTES, LOGS_KEPT, LINES_WAITING);
         Process process;
         try {
-            process = command.redirectErrorStream(true).start();
-        } catch (IOException unstartable) {
+            process = withoutLog(command.redirectErrorStream(true));
+        } catch (IOException | RuntimeException unstartable) {
             file.close();
             throw unstartable;
         }
@@ -46,6 +46,20 @@ public record ChildProcess(Process process, CompletableFuture<Void> logged) {
             }
         });
         return new ChildProcess(process, logged);
+    }
+
+    /**
+     * Starts a process without a log. The caller reads or redirects its output.
+     *
+     * @throws IOException if the process cannot be started
+     */
+    public static Process withoutLog(ProcessBuilder command) throws IOException {
+        if (!command.redirectInput().equals(ProcessBuilder.Redirect.PIPE)) {
+            throw new IllegalArgumentException(
+                    "the input of " + command.command().getFirst() + " is " + command.redirectInput()
+                            + "; allowed is a pipe, by which a child notices the end of its parent");
+        }
+        return command.start();
     }
 
     private static void read(Process process, RotatingLog log, Consumer<String> lines) {

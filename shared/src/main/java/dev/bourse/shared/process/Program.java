@@ -2,7 +2,6 @@ package dev.bourse.shared.process;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /** Runs programs of the operating system. */
 public final class Program {
@@ -18,10 +17,13 @@ public final class Program {
 
     /** Runs a program until it ends. If it cannot be started, the result has code 127. */
     public static Result run(String... command) {
+        return run(new ProcessBuilder(command));
+    }
+
+    /** Runs a program that needs its own folder or environment. */
+    public static Result run(ProcessBuilder command) {
         try {
-            Process process = new ProcessBuilder(List.of(command))
-                    .redirectErrorStream(true)
-                    .start();
+            Process process = ChildProcess.withoutLog(command.redirectErrorStream(true));
             String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return new Result(process.waitFor(), text.strip());
         } catch (IOException missing) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,15 +24,11 @@ public final class DocumentExamples {
     }
 
     /** Runs a program in a folder and returns its output. Skips the test if there is no Python with pandas. */
-    public static String runWithPandas(String program, Path folder) throws IOException, InterruptedException {
+    public static String runWithPandas(String program, Path folder) {
         String python = System.getenv().getOrDefault("PANDAS_PYTHON", "");
         assumeTrue(!python.isEmpty(), "PANDAS_PYTHON names no Python with pandas; ./bourse test sets one up");
-        Process process = new ProcessBuilder(python, "-c", program)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as("%s", output).isZero();
-        return output;
+        Program.Result result = Program.run(new ProcessBuilder(python, "-c", program).directory(folder.toFile()));
+        assertThat(result.code()).as("%s", result.text()).isZero();
+        return result.text();
     }
 }

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.shared.cluster.Eventually;
 import dev.bourse.shared.process.DocumentExamples;
+import dev.bourse.shared.process.Program;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -81,9 +81,7 @@ class RoutingIT {
                 DocumentExamples.of("routing.md", "python").getFirst());
         String script = String.join("", DocumentExamples.of("routing.md", "bash")) + "python3 prove.py\n"
                 + String.join("", DocumentExamples.of("algorithms.md", "bash"));
-        ProcessBuilder shell = new ProcessBuilder("bash", "-ec", script)
-                .directory(folder.toFile())
-                .redirectErrorStream(true);
+        ProcessBuilder shell = new ProcessBuilder("bash", "-ec", script).directory(folder.toFile());
         shell.environment()
                 .putAll(Map.of(
                         "API",
@@ -95,7 +93,7 @@ class RoutingIT {
                         "no_proxy",
                         "*"));
 
-        String output = new String(shell.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = Program.run(shell).text();
 
         assertThat(output.replace("\"", ""))
                 .doesNotContain("code:")

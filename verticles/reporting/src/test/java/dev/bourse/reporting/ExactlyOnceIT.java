@@ -10,12 +10,14 @@ import dev.bourse.reporting.storage.ReportWriter;
 import dev.bourse.servers.EmbeddedPostgres;
 import dev.bourse.shared.cluster.Eventually;
 import dev.bourse.shared.config.Settings;
+import dev.bourse.shared.process.ChildProcess;
 import dev.bourse.shared.process.FreePorts;
 import dev.bourse.shared.process.JavaCommand;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.sqlclient.Pool;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -241,10 +243,9 @@ class ExactlyOnceIT {
     private Process writer(long seed) throws IOException {
         List<String> command = JavaCommand.of(WriterProcess.class, JavaCommand.quick("-Xmx512m"));
         command.addAll(List.of(String.valueOf(seed), String.valueOf(COMMANDS), server.url()));
-        return new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("writer.log").toFile())
-                .start();
+        return ChildProcess.start(
+                        new ProcessBuilder(command), Files.createTempFile(folder, "writer", ".log"), line -> {})
+                .process();
     }
 
     private static <T> T join(Future<T> future) {

@@ -1,5 +1,6 @@
 package dev.bourse.standalone;
 
+import dev.bourse.shared.process.ChildProcess;
 import dev.bourse.shared.process.JavaCommand;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +47,7 @@ final class Command {
 
     /** Starts a program with additional environment variables. */
     static Process start(Map<String, String> environment, String... command) throws IOException {
-        return prepare(environment, command).start();
+        return ChildProcess.withoutLog(prepare(environment, command));
     }
 
     /** Prepares a program. It does not get the variables of Bourse in the test's environment. */

@@ -15,6 +15,7 @@ import dev.bourse.exchange.client.ExchangeAddress;
 import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.output.OutputReader;
+import dev.bourse.shared.process.ChildProcess;
 import dev.bourse.shared.process.FreePorts;
 import dev.bourse.shared.process.JavaCommand;
 import io.aeron.archive.client.AeronArchive;
@@ -77,10 +78,9 @@ class OpenPortsIT {
                 List.of("management", "web", "gateway", "marketdata", "analytics", "history", "reporting")) {
             command.add("--" + group + ".port=0");
         }
-        Process started = Command.prepare(Map.of(), command.toArray(String[]::new))
+        Process started = ChildProcess.withoutLog(Command.prepare(Map.of(), command.toArray(String[]::new))
                 .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
+                .redirectErrorStream(true));
         process = started;
         BufferedReader lines = started.inputReader();
         List<String> printed = new ArrayList<>();

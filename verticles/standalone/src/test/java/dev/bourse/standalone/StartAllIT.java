@@ -2,6 +2,7 @@ package dev.bourse.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.shared.process.ChildProcess;
 import dev.bourse.shared.process.FreePorts;
 import dev.bourse.shared.process.JavaCommand;
 import io.vertx.core.json.JsonObject;
@@ -84,7 +85,7 @@ class StartAllIT {
     }
 
     private Process start() throws Exception {
-        return Command.prepare(Map.of(), command()).redirectErrorStream(true).start();
+        return ChildProcess.withoutLog(Command.prepare(Map.of(), command()).redirectErrorStream(true));
     }
 
     /** Returns the command that the script runs for {@code start all}. The script itself would build first. */

@@ -1,5 +1,6 @@
 package dev.bourse.classification.python;
 
+import dev.bourse.shared.process.ChildProcess;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.Closeable;
@@ -63,7 +64,7 @@ final class PythonProcess implements AutoCloseable {
             command.environment().keySet().removeIf(INHERITED.asMatchPredicate().negate());
             // Otherwise, the order of sets differs from process to process.
             command.environment().put("PYTHONHASHSEED", "0");
-            Process process = command.start();
+            Process process = ChildProcess.withoutLog(command);
             closeAtExit(process, server);
             SocketChannel socket = within(limit, process, server::accept);
             closeAtExit(process, socket);

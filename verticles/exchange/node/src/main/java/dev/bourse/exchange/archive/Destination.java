@@ -1,5 +1,6 @@
 package dev.bourse.exchange.archive;
 
+import dev.bourse.shared.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -51,10 +52,9 @@ interface Destination {
         public void store(Path file, String name) throws IOException {
             String command =
                     line.replace("%p", quoted(file.toAbsolutePath().toString())).replace("%f", quoted(name));
-            Process process = new ProcessBuilder("sh", "-c", command)
+            Process process = ChildProcess.withoutLog(new ProcessBuilder("sh", "-c", command)
                     .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD));
             try {
                 if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
                     throw new IOException(

@@ -2,6 +2,7 @@ package dev.bourse.exchange.sequencer;
 
 import dev.bourse.exchange.CalendarScheduler;
 import dev.bourse.shared.calendar.TradingCalendar;
+import dev.bourse.shared.process.ChildProcess;
 import dev.bourse.shared.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,10 +67,8 @@ final class NodeProcess {
                 List.of(directory.toString(), String.valueOf(node), String.valueOf(nodes), String.valueOf(port)));
         command.addAll(List.of(more));
         Path log = directory.resolve(String.format(Locale.ROOT, "node-%d-%d.log", node, System.nanoTime()));
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
+        Process process = ChildProcess.withoutLog(
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()));
         return new NodeProcess(process, log);
     }
 
