@@ -41,8 +41,7 @@ class ClusterMinimumIT {
             second.kill();
 
             Eventually.equal(Set.of(), () -> held(first));
-            assertThat(first.telemetry().health().readiness())
-                    .containsEntry("cluster", Health.Status.down("suspended: only 1 members visible, 2 required"));
+            first.awaitReadiness("cluster", Health.Status.down("suspended: only 1 members visible, 2 required"));
 
             try (TestNode third = cluster.start("web")) {
                 assertThat(third.node().hazelcast().getCluster().getMembers()).hasSize(2);
@@ -116,9 +115,9 @@ class ClusterMinimumIT {
                 config.replace("<network>", "<lite-member enabled=\"true\"/>\n  <network>"));
         try (TestNode first = cluster.start("data");
                 TestNode web = cluster.with("cluster.config", lite.toString()).start("web")) {
-            assertThat(first.node().hazelcast().getCluster().getMembers()).hasSize(2);
-            assertThat(first.telemetry().health().readiness())
-                    .containsEntry("cluster", Health.Status.down("suspended: only 1 members visible, 2 required"));
+            Eventually.equal(
+                    2, () -> first.node().hazelcast().getCluster().getMembers().size());
+            first.awaitReadiness("cluster", Health.Status.down("suspended: only 1 members visible, 2 required"));
             assertThat(web.node().hazelcast().getCluster().getLocalMember().isLiteMember())
                     .isTrue();
         }

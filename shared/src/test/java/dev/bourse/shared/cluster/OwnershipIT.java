@@ -30,8 +30,7 @@ class OwnershipIT {
 
             Eventually.equal(ALL, () -> held(node));
 
-            assertThat(node.telemetry().health().readiness())
-                    .containsEntry("partitions-state", Health.Status.up("64 of 64 partitions held"));
+            node.awaitReadiness("partitions-state", Health.Status.up("64 of 64 partitions held"));
             assertThat(journal.violations()).isEmpty();
         }
     }

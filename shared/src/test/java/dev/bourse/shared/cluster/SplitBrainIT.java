@@ -65,8 +65,8 @@ class SplitBrainIT {
         split();
         Eventually.equal(0, () -> held(others));
         Eventually.equal(PARTITIONS, () -> held(oldest));
-        assertThat(others.getFirst().telemetry().health().readiness())
-                .containsEntry(
+        others.getFirst()
+                .awaitReadiness(
                         "cluster",
                         Health.Status.down("suspended: the 1 visible members are exactly half of 2, without the"
                                 + " oldest member"));
@@ -92,8 +92,8 @@ class SplitBrainIT {
 
         Eventually.equal(PARTITIONS, () -> held(nodes));
         write(nodes.getFirst(), 3);
-        assertThat(nodes.getFirst().telemetry().health().readiness())
-                .containsEntry("cluster", Health.Status.up("1 members visible, 1 required"));
+        // The member that leaves does not wait until the other one has removed it.
+        nodes.getFirst().awaitReadiness("cluster", Health.Status.up("1 members visible, 1 required"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.bourse.shared.cluster;
 
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.process.FreePorts;
+import dev.bourse.shared.telemetry.Health;
 import dev.bourse.shared.telemetry.PrometheusTelemetry;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -117,6 +118,12 @@ public final class TestNode implements AutoCloseable {
     /** The metrics of the node. */
     public PrometheusTelemetry telemetry() {
         return telemetry;
+    }
+
+    /** Waits for a status of a check. It follows the members and the partitions with a delay. */
+    void awaitReadiness(String check, Health.Status expected) {
+        Eventually.equal(
+                expected, () -> telemetry.health().readiness().getOrDefault(check, Health.Status.down("absent")));
     }
 
     Membership membership() {
