@@ -96,11 +96,11 @@ class ExactlyOnceIT {
         List<RowBatch> batches = batches(new RecordedExchange(7).trade(2_000), writer);
         writer.write(batches.getFirst());
         Eventually.equal(true, writer::isIdle);
-        var before = join(Totals.in(database));
         // The second batch does not fit this position, but the third one does.
         join(database.query("UPDATE reporting.position SET output = "
                         + batches.get(1).output())
                 .execute());
+        var before = join(Totals.in(database));
 
         writer.write(batches.get(1));
         writer.write(batches.get(2));
