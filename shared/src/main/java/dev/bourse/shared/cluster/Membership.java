@@ -20,6 +20,7 @@ import io.vertx.core.internal.VertxInternal;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -256,7 +257,8 @@ public final class Membership {
     private static void end(Optional<Vertx> vertx, Runnable shutdown, Runnable then) {
         Thread.ofPlatform().name("leave").start(() -> {
             try {
-                vertx.ifPresent(started -> started.close()
+                vertx.ifPresent(started -> started.exceptionHandler(Membership::failedWhileClosing)
+                        .close()
                         .toCompletionStage()
                         .toCompletableFuture()
                         .join());
@@ -267,5 +269,12 @@ public final class Membership {
                 then.run();
             }
         });
+    }
+
+    /** Vert.x closes its workers before its event loops. In between, a timer can still start blocking work. */
+    private static void failedWhileClosing(Throwable failure) {
+        if (!(failure instanceof RejectedExecutionException)) {
+            LOG.error("unhandled exception while Vert.x closes", failure);
+        }
     }
 }
