@@ -64,7 +64,13 @@ public final class EmbeddedPostgres implements AutoCloseable {
         } catch (IOException failed) {
             throw new StartFailure("cannot create a database in " + folder + ": " + failed.getMessage(), failed);
         }
-        server = launch();
+        launch();
+        return this;
+    }
+
+    /** Starts the running server again whenever it dies, until {@link #kill} or {@link #close}. */
+    public synchronized EmbeddedPostgres keepRunning() {
+        new Restarts("PostgreSQL", this, this::launch).watch(Objects.requireNonNull(server));
         return this;
     }
 
@@ -104,7 +110,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
                         "fsync=on",
                         "synchronous_commit=on")
                 .forEach(option -> command.addAll(List.of("-c", option)));
-        return ServerProcess.start(user(), command, "", folder.resolve("postgres.log"));
+        server = ServerProcess.start(user(), command, "", folder.resolve("postgres.log"));
+        return server;
     }
 
     private static void create(Path folder) throws IOException {

@@ -54,14 +54,13 @@ public final class EmbeddedRedis implements AutoCloseable {
             throw new StartFailure(
                     "another process of Bourse uses " + folder + "; end it, or start this one in another folder");
         });
-        try {
-            ServerPassword.write(PrivateFiles.folder(folder), password);
-            ServerProcess launched = launch();
-            server = launched;
-            RunningRedis.write(folder, url(), launched.pid());
-        } catch (IOException failed) {
-            throw new StartFailure("cannot use " + folder + " for Redis: " + failed.getMessage(), failed);
-        }
+        launch();
+        return this;
+    }
+
+    /** Starts the running server again whenever it dies, until {@link #kill} or {@link #close}. */
+    public synchronized EmbeddedRedis keepRunning() {
+        new Restarts("Redis", this, this::launch).watch(Objects.requireNonNull(server));
         return this;
     }
 
@@ -100,6 +99,18 @@ public final class EmbeddedRedis implements AutoCloseable {
     }
 
     private ServerProcess launch() {
+        try {
+            ServerPassword.write(PrivateFiles.folder(folder), password);
+            ServerProcess launched = startProcess();
+            server = launched;
+            RunningRedis.write(folder, url(), launched.pid());
+            return launched;
+        } catch (IOException failed) {
+            throw new StartFailure("cannot use " + folder + " for Redis: " + failed.getMessage(), failed);
+        }
+    }
+
+    private ServerProcess startProcess() {
         String lines = String.join(
                 "\n",
                 "port " + port,

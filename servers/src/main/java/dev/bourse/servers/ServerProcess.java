@@ -25,6 +25,7 @@ final class ServerProcess implements AutoCloseable {
             task -> Thread.ofPlatform().daemon().name("start-servers").unstarted(task));
 
     private final Process process;
+    private volatile boolean endedOnPurpose;
 
     private ServerProcess(Process process) {
         this.process = process;
@@ -78,12 +79,22 @@ final class ServerProcess implements AutoCloseable {
         return process.isAlive();
     }
 
+    CompletableFuture<?> onExit() {
+        return process.onExit();
+    }
+
+    /** Whether {@link #kill} or {@link #close} was called. */
+    boolean isEndedOnPurpose() {
+        return endedOnPurpose;
+    }
+
     long pid() {
         return process.pid();
     }
 
     /** Ends the process at once, as a crash does. */
     void kill() {
+        endedOnPurpose = true;
         process.destroyForcibly();
         await();
     }
@@ -91,6 +102,11 @@ final class ServerProcess implements AutoCloseable {
     /** Ends the process in an orderly way, and after 10 s in any way. */
     @Override
     public void close() {
+        endedOnPurpose = true;
+        if (!process.isAlive()) {
+            // Its number may belong to another process by now.
+            return;
+        }
         try {
             // SIGINT: both servers then write their data and end without waiting for their clients.
             Program.run("kill", "-INT", String.valueOf(process.pid()));

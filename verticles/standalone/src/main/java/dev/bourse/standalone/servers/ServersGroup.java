@@ -28,7 +28,7 @@ public final class ServersGroup implements Group {
     public void prepare(Settings settings) {
         if (settings.secret("redis.url").isEmpty()) {
             EmbeddedRedis own = EmbeddedRedis.at(redisFolder(settings), FreePorts.tcp());
-            own.start();
+            own.start().keepRunning();
             provide(settings, "redis.url", own.url());
             // Only this user has the password, so no other user can store a program.
             settings.provide(PythonOptions.ALLOWED, "true");
@@ -64,7 +64,8 @@ public final class ServersGroup implements Group {
 
     @Override
     public Future<?> deploy(Node node, Settings settings) {
-        return node.vertx().executeBlocking(() -> postgres.map(EmbeddedPostgres::start), false);
+        return node.vertx()
+                .executeBlocking(() -> postgres.map(own -> own.start().keepRunning()), false);
     }
 
     @Override

@@ -24,7 +24,9 @@ record SharedDatabase(Optional<String> url, Path folder) {
 
     /** Returns the address. If the settings name no server, it starts one that ends with this process. */
     String start() {
-        return url.orElseGet(
-                () -> EmbeddedPostgres.at(folder, FreePorts.tcp()).start().url());
+        return url.orElseGet(() -> EmbeddedPostgres.at(folder, FreePorts.tcp())
+                .start()
+                .keepRunning()
+                .url());
     }
 }

@@ -32,6 +32,6 @@ record SharedRedis(Optional<String> url, Path folder) {
     Optional<EmbeddedRedis> start() {
         return url.isPresent()
                 ? Optional.empty()
-                : Optional.of(EmbeddedRedis.at(folder, FreePorts.tcp()).start());
+                : Optional.of(EmbeddedRedis.at(folder, FreePorts.tcp()).start().keepRunning());
     }
 }
