@@ -177,12 +177,13 @@ final class UserManagement {
     Future<Void> follow(Runnable closeUnauthenticated) {
         return database.users()
                 .follow(new UserChangeListener(users, sessions, clock, closeUnauthenticated))
-                .onSuccess(loaded -> database.start(vertx));
+                .compose(loaded -> database.resume(vertx, storage.folder()))
+                .onSuccess(resumed -> database.start(vertx));
     }
 
     /** Stores the changes that the database does not have yet. */
     Future<Void> stop() {
-        return database.stop(vertx);
+        return database.stop(vertx, storage.folder());
     }
 
     /** Deletes registered users that were not verified in time, so that others can register. */

@@ -70,6 +70,33 @@ class DatabaseOutageIT {
         }
     }
 
+    @Test
+    void signInsWithoutTheDatabaseAreAuditedOnceAlthoughTheGatewayStopsBeforeItReturns() throws Exception {
+        try (EmbeddedPostgres server =
+                EmbeddedPostgres.at(folder.resolve("postgres"), FreePorts.tcp()).start()) {
+            Map<String, String> settings = Map.of("database.url", server.url());
+            try (TestGateway gateway = TestGateway.start(folder.resolve("gateway"), settings)) {
+                gateway.user(gateway.operator(), "auditor", "auditor");
+                gateway.user(gateway.operator(), "ann", "trader");
+                server.kill();
+                expect(201, logIn(gateway, "ann"));
+            }
+            server.start();
+
+            for (int start = 0; start < 2; start++) {
+                try (TestGateway gateway = TestGateway.start(folder.resolve("gateway"), settings)) {
+                    String auditor =
+                            expect(201, logIn(gateway, "auditor")).json().getString("accessToken");
+                    assertThat(entries(gateway, auditor, "logIn", "ann")).isEqualTo(2);
+                    assertThat(expect(200, gateway.call("GET", "/v1/audit/check", auditor, null))
+                                    .json()
+                                    .getBoolean("intact"))
+                            .isTrue();
+                }
+            }
+        }
+    }
+
     private static void assertRefused(Answer answer) {
         assertThat(answer.status()).as(answer.body().toString()).isEqualTo(503);
         assertThat(answer.code()).isIn("database-unavailable", "audit-unavailable");

@@ -14,6 +14,7 @@ import io.vertx.sqlclient.RowIterator;
 import io.vertx.sqlclient.Tuple;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The audit log in the database. The gateway that writes the next number has its entry in the chain. The others then
@@ -87,6 +88,21 @@ final class DatabaseAuditLog implements AuditLog {
     @Override
     public Future<Check> check(long after) {
         return new AuditCheck(tables, secret).after(after);
+    }
+
+    /** The entries that wait for the database, one in each line. */
+    String unstored() {
+        return entries.unstored().stream()
+                .map(pending -> new UnstoredAudit(pending.entry(), pending.resultOf()).line())
+                .collect(Collectors.joining());
+    }
+
+    /** Adds the entries of {@link #unstored}. Completes when they are stored, or when the database does not answer. */
+    Future<Void> resume(String lines) {
+        lines.lines()
+                .map(UnstoredAudit::parse)
+                .forEach(old -> entries.add(new Pending(old.entry(), old.resultOf(), true, Promise.promise())));
+        return entries.flush();
     }
 
     WriteBehind<?> writes() {

@@ -149,10 +149,34 @@ public final class GatewayDatabase {
         timers.add(vertx.setPeriodic(CLEAN_MILLIS, timer -> clean()));
     }
 
-    /** Stores what waits, and ends. */
-    public Future<Void> stop(Vertx vertx) {
+    /** Stores the audit entries that the last {@link #stop} has left in the folder. */
+    public Future<Void> resume(Vertx vertx, Folder folder) {
+        return vertx.executeBlocking(() -> folder.read(UnstoredAudit.FILE))
+                .compose(lines -> lines.isEmpty()
+                        ? Future.succeededFuture()
+                        : audit.resume(lines.get()).compose(tried -> keepUnstored(vertx, folder)))
+                .recover(failure -> Future.failedFuture(new StartFailure(
+                        "cannot store the entries of " + UnstoredAudit.FILE + " in gateway.folder: " + failure,
+                        failure)));
+    }
+
+    /** Stores what waits, and ends. If the database does not answer, the audit entries go to the folder. */
+    public Future<Void> stop(Vertx vertx, Folder folder) {
         timers.forEach(vertx::cancelTimer);
-        return flush();
+        return flush().compose(tried -> keepUnstored(vertx, folder))
+                .onFailure(failure -> LOG.error("audit entries that wait for the database are lost", failure));
+    }
+
+    private Future<Void> keepUnstored(Vertx vertx, Folder folder) {
+        String lines = audit.unstored();
+        return vertx.executeBlocking(() -> {
+            if (lines.isEmpty()) {
+                folder.delete(UnstoredAudit.FILE);
+            } else {
+                LOG.warn("audit entries wait for the database in {}", folder.write(UnstoredAudit.FILE, lines));
+            }
+            return null;
+        });
     }
 
     private Future<Void> flush() {

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +50,11 @@ final class WriteBehind<T> {
 
     int waiting() {
         return waiting.size() + batch.size();
+    }
+
+    /** The entries that are not known to be stored, the oldest first. */
+    List<T> unstored() {
+        return Stream.concat(batch.stream(), waiting.stream()).toList();
     }
 
     /** The number of entries that were not stored. */
