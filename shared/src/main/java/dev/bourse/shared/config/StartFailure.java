@@ -12,8 +12,14 @@ public final class StartFailure extends RuntimeException {
         super(message, cause);
     }
 
-    /** The failure of a server whose port is taken. */
-    public static StartFailure portTaken(String setting, String host, int port, Throwable cause) {
+    /** The failure of a server that cannot listen, usually because its port is taken. */
+    public static StartFailure cannotListen(String setting, String host, int port, Throwable cause) {
+        if (!String.valueOf(cause.getMessage()).contains("in use")) {
+            return new StartFailure(
+                    "cannot listen on port " + port + " of " + host + ": " + cause.getMessage() + "; check " + setting
+                            + " and its host, also in './bourse config get'",
+                    cause);
+        }
         return new StartFailure(
                 "port " + port + " on " + host + " is taken; end what listens there or choose another with --" + setting
                         + "=PORT",

@@ -103,7 +103,7 @@ public final class HttpListener {
                 .listen()
                 .recover(failure -> Future.failedFuture(
                         failure instanceof BindException
-                                ? StartFailure.portTaken(
+                                ? StartFailure.cannotListen(
                                         settings + ".port", options.getHost(), options.getPort(), failure)
                                 : new StartFailure(
                                         "%s.host %s cannot be used: %s. Set an address of this machine"

@@ -63,6 +63,14 @@ class ApplicationTest {
     }
 
     @Test
+    void anAddressOfAnotherMachineIsNotReportedAsATakenPort() {
+        int code = run(Map.of(), "--cluster.join=false", "--log.level=off", "--management.host=203.0.113.9");
+
+        assertThat(code).isEqualTo(1);
+        assertThat(lines(err)).singleElement().asString().startsWith("bourse: cannot listen on port ");
+    }
+
+    @Test
     void anUnwritableLogIsReportedInOneLine(@TempDir Path folder) throws IOException {
         Path file = Files.createFile(folder.resolve("file")).resolve("bourse.log");
 

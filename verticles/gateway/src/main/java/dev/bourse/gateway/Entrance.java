@@ -52,7 +52,7 @@ public record Entrance(
                         .connectHandler(sockets)
                         .listen()
                         .recover(failure -> Future.failedFuture(
-                                StartFailure.portTaken(portSetting, address.host(), address.port(), failure))))
+                                StartFailure.cannotListen(portSetting, address.host(), address.port(), failure))))
                 .onSuccess(server -> certificate.ifPresent(files -> files.renew(server, new ServerSSLOptions())))
                 .map(NetServer::actualPort);
     }

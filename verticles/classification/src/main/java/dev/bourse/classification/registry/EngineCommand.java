@@ -126,8 +126,11 @@ public final class EngineCommand {
             throw new IllegalArgumentException("the id '" + id
                     + "' is not allowed; allowed are up to 32 small letters, digits and hyphens, a letter first");
         }
-        if (!Files.isRegularFile(file) || Files.size(file) == 0) {
+        if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException(file + " is no file with a payload; check its name");
+        }
+        if (Files.size(file) == 0) {
+            throw new IllegalArgumentException(file + " is empty; allowed is a file with a payload");
         }
         EngineVersion version = read(id, file);
         try (FileChannel channel = FileChannel.open(file)) {

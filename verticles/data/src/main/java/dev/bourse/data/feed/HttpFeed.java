@@ -70,7 +70,7 @@ public final class HttpFeed extends LiveFeed {
                 .listen()
                 .<Void>mapEmpty()
                 .recover(cause -> Future.failedFuture(
-                        StartFailure.portTaken("data.http.address", address.host(), address.port(), cause)));
+                        StartFailure.cannotListen("data.http.address", address.host(), address.port(), cause)));
     }
 
     /** The port that is listened on, which the system may have chosen. */

@@ -69,7 +69,7 @@ public final class TcpFeed extends LiveFeed {
                 .listen()
                 .<Void>mapEmpty()
                 .recover(cause -> Future.failedFuture(
-                        StartFailure.portTaken("data.tcp.address", address.host(), address.port(), cause)));
+                        StartFailure.cannotListen("data.tcp.address", address.host(), address.port(), cause)));
     }
 
     /** The port that is listened on, which the system may have chosen. */
