@@ -2,6 +2,7 @@ package dev.bourse.data.file;
 
 import dev.bourse.data.format.RecordFormat;
 import dev.bourse.data.format.TickFormat;
+import dev.bourse.data.layout.FileContent;
 import dev.bourse.data.layout.FileTick;
 import dev.bourse.data.layout.InvalidRow;
 import dev.bourse.data.layout.ReadHints;
@@ -40,6 +41,7 @@ final class FileLoader implements AutoCloseable {
     private final long mostTicks;
     private final LocalInstruments symbols;
     private final RowLedger ledger;
+    private final Overlaps overlaps = new Overlaps();
     private final Consumer<FileTick> sink;
     private @Nullable Connection database;
 
@@ -49,7 +51,10 @@ final class FileLoader implements AutoCloseable {
         this.mostTicks = options.mostTicks();
         this.symbols = symbols;
         this.ledger = ledger;
-        this.sink = sink;
+        this.sink = tick -> {
+            overlaps.add(tick);
+            sink.accept(tick);
+        };
     }
 
     /** Reads a file, and returns how it was understood. */
@@ -60,7 +65,9 @@ final class FileLoader implements AutoCloseable {
         try {
             Optional<TickFormat> format =
                     TickFormat.detect(file.head()).filter(own -> hints.columns().isEmpty());
-            return format.isPresent() ? loadRecords(file, format.get()) : loadRows(file, rowsOf(file));
+            List<String> notes = format.isPresent() ? loadRecords(file, format.get()) : loadRows(file, rowsOf(file));
+            overlaps.end(symbol -> symbols.byId(symbol).orElseThrow().symbol());
+            return notes;
         } catch (IOException | SQLException | IllegalArgumentException unreadable) {
             String reason =
                     String.valueOf(unreadable.getMessage()).lines().findFirst().orElse("");
@@ -97,6 +104,7 @@ final class FileLoader implements AutoCloseable {
         Set<String> notes = new LinkedHashSet<>(List.of(rows + (newestFirst ? ", newest row first" : "")));
         RowReader reader = survey.reader(new SymbolCache(symbols), notes::add);
         ledger.begin(file.name(), newestFirst);
+        overlaps.begin(file.name(), survey.content());
         rows.scan(
                 row -> loadRow(row, reader),
                 (number, text, detail) -> ledger.reject(ledger.origin(number), RecordVerdict.MALFORMED, text, detail));
@@ -120,6 +128,7 @@ final class FileLoader implements AutoCloseable {
                         "the file has times of day only. Set --date, or put the date into its name as yyyymmdd"));
         ZoneId zone = hints.zone().orElse(TickFormat.NEW_YORK);
         ledger.begin(file.name(), false);
+        overlaps.begin(file.name(), new FileContent(FileContent.TRADES, false));
         RecordCounters counters = new RecordCounters(rejected ->
                 ledger.reject(ledger.origin(rejected.number()), rejected.verdict(), rejected.excerpt(), ""));
         RecordFormat records = format.reader(new SymbolCache(symbols), date, zone);

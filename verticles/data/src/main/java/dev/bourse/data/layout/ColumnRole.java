@@ -8,8 +8,9 @@ import java.util.Map;
 
 /** The meaning of a column, with its usual names. If a table has several of the names, the first one wins. */
 public enum ColumnRole {
-    TIME("timestamp tsevent siptimestamp tradetime transacttime transactiontime opentime datetime time unix ts"
-            + " windowstart starttime start eventtime exchangetime gmttime localtime timemsc epoch createdat t"),
+    TIME("timestampms timemsc timestamp tsevent siptimestamp tradetime transacttime transactiontime opentime"
+            + " datetime time unix ts windowstart starttime start eventtime exchangetime gmttime localtime epoch"
+            + " createdat execdate t"),
     /** The date of a time of day. */
     DATE("date tradedate day dtyyyymmdd"),
     SYMBOL("symbol ticker sym symroot pair productid instrument instrumentname instid ric contract security stock"
@@ -17,7 +18,8 @@ public enum ColumnRole {
     /** The class of a share, such as the B of BRK.B. */
     SUFFIX("symsuffix"),
     PRICE("price tradeprice lastprice last px lastpx ltp rate p"),
-    SIZE("size tradesize lastsize quantity qty lastqty sz shares amount tradevolume basevolume volume vol q v"),
+    SIZE("size tradesize lastsize lasttradesize lastsz quantity qty lastqty lastquantity lasttradedquantity ltq sz"
+            + " shares amount tradevolume basevolume volume vol q v"),
     /** A size that is negative if the seller was the aggressor. */
     SIGNED_SIZE(""),
     /** The side of the aggressor. */
@@ -25,6 +27,10 @@ public enum ColumnRole {
     /** The side of the resting order. True means buy. */
     MAKER_SIDE("isbuyermaker buyermaker makerside"),
     ID("tradeid aggtradeid trdmatchid execid matchid tid id"),
+    /** The venue that has given the id. */
+    VENUE("exchange venue ex publisherid"),
+    /** MetaTrader's mask of what has changed. Rows with a new quote repeat the last trade. */
+    CHANGE_MASK(""),
     /** Letters of US sale conditions. */
     CONDITIONS("conditions condition salecondition saleconditions trscond cond"),
     /** US sale conditions as a hexadecimal mask of AlgoSeek and LEAN. */
@@ -33,7 +39,7 @@ public enum ColumnRole {
     /** The correction indicator of the consolidated tape. */
     CORRECTION("correction trcorr tradecorrectionindicator"),
     /** Whether the trade of this row was cancelled. */
-    CANCELLED("cancelled canceled iscancelled iscanceled busted"),
+    CANCELLED("cancelled canceled iscancelled iscanceled busted broken"),
     SUSPICIOUS("suspicious"),
     /** New shares for one old share, from this row on. */
     SPLIT("split splitratio splitfactor splitcoefficient"),

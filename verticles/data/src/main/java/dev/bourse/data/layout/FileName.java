@@ -25,6 +25,10 @@ public record FileName(String path) {
     /** Capitals, or the number of an Asian stock that is no year or month. */
     private static final Pattern WHOLE_SYMBOL = Pattern.compile("[A-Z]+|(?!19|20)[0-9]{4,6}");
 
+    /** Futures such as ES 03-25, and options such as SPY_250321_C_500 and BTC-28MAR25-90000-C. */
+    private static final Pattern CONTRACT = Pattern.compile("^([A-Z\\d]{1,3}[A-Z][ _](0[1-9]|1[0-2])-\\d\\d"
+            + "|[A-Z]+[-_ ]?\\d{6,8}[-_ ]?[CP][-_ ]?\\d+(\\.\\d+)?|[A-Z_]+-\\w{6,7}-\\d+-[CP])(?=$|[_.]|-[a-z])");
+
     /** Dates, numbers, lengths of bars, and words for kinds of data. */
     private static final Pattern NO_SYMBOL = Pattern.compile("(?i)\\d{4}-\\d\\d-\\d\\d|(?<![a-z\\d])(\\d+(?!\\.[a-z])"
             + "|\\d+(s|m|min|h|d|w|mo)|[mhd]\\d+|(agg)?trades?|ticks?|quotes?|bars|candles?|candlestick|klines|ohlcv?t?"
@@ -60,8 +64,19 @@ public record FileName(String path) {
                 .orElse("UNKNOWN");
     }
 
+    /** Whether the symbol comes from the name of the file itself, and not from a folder. */
+    boolean hasOwnSymbol() {
+        String name =
+                EXTENSIONS.matcher(path.substring(path.lastIndexOf('/') + 1)).replaceFirst("");
+        return !PARTITION.matcher(path).find() && candidates(name).findAny().isPresent();
+    }
+
     /** Words in upper case come first. */
     private static Stream<String> candidates(String name) {
+        Matcher contract = CONTRACT.matcher(name);
+        if (contract.find()) {
+            return Stream.of(contract.group());
+        }
         return WHOLE_SYMBOL.matcher(name).matches()
                 ? Stream.of(name)
                 : NO_SYMBOL

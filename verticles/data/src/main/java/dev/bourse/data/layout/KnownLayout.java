@@ -15,8 +15,10 @@ import java.util.stream.Stream;
  * @param columns see {@link ColumnRole#parseColumns}
  * @param zone of times without one
  * @param timeUnit of times that count from midnight
+ * @param days whether a time only names a day, by its midnight at the venue
  */
-record KnownLayout(String name, Pattern sign, String columns, ZoneId zone, Optional<ReadHints.Unit> timeUnit) {
+record KnownLayout(
+        String name, Pattern sign, String columns, ZoneId zone, Optional<ReadHints.Unit> timeUnit, boolean days) {
     static final KnownLayout NONE = of("", "", "");
 
     private static final String NEW_YORK = "America/New_York";
@@ -36,6 +38,19 @@ record KnownLayout(String name, Pattern sign, String columns, ZoneId zone, Optio
             named("Alpaca trades", "t p s i", "time=t,symbol=S,size=s,id=i,conditions=c,side=tks"),
             named("Polygon bars", "T t o c vw", "time=t,symbol=T"),
             named("Coinbase matches", "maker_order_id product_id side", "maker-side=side"),
+            named("Coinbase trades", "trade_id product_id side size", "maker-side=side"),
+            of(
+                    "Coinbase trades",
+                    "[^|]*\\.jsonl?[^|/]*\\|((time|trade_id|price|size|side)[,|]){5}(?<=\\|).*",
+                    "maker-side=side"),
+            named("Bitstamp trades", "date tid amount type price", "time=date,maker-side=type"),
+            named("HTX bars", "id open close amount vol count", "time=id,size=amount"),
+            named("MetaTrader ticks", "bid ask last time_msc flags volume_real", "size=volume_real,change-mask=flags"),
+            named("MetaTrader ticks", "bid ask last volume flags", "change-mask=flags"),
+            named("MetaTrader ticks", "<BID> <ASK> <LAST> <FLAGS>", "change-mask=<FLAGS>"),
+            // Its rows of single trades have an open of 0, and their quote as high and low.
+            of("Sierra Chart bars", ".*\\|Date, ?Time, ?Open, ?High, ?Low, ?Last,.*\\|[^,]*,[^,]*,(?!0,).*", "close=6"),
+            named("yfinance days", "Date Close Dividends", "").ofDays(),
             named("MetaTrader bars", "<TICKVOL> <VOL>", "size=<TICKVOL>"),
             of("yfinance", ".*\\|Price,.*\\|Ticker,.*", "time=1"),
             of("CryptoDataDownload", "(?i).*\\|unix,date,symbol,open,high,low,close,volume usd.*", "size=9"),
@@ -91,6 +106,11 @@ record KnownLayout(String name, Pattern sign, String columns, ZoneId zone, Optio
                     "<int>(,<n>){4},<time>(,<bool>)+",
                     "id=1,price=2,size=3,time=6,maker-side=7"),
             bare(
+                    "Binance quotes",
+                    ".*bookTicker",
+                    "<int>(,<n>){4},<time>,<time>",
+                    "bid=2,bid-size=3,ask=4,ask-size=5,time=6"),
+            bare(
                     "Kraken trades",
                     "",
                     "<n>,<n>,<time>,[bs],[ml],\\w*(,<int>)?(,<word>)?",
@@ -125,7 +145,7 @@ record KnownLayout(String name, Pattern sign, String columns, ZoneId zone, Optio
     }
 
     private static KnownLayout of(String name, String sign, String columns) {
-        return new KnownLayout(name, Pattern.compile(sign), columns, ZoneId.of("UTC"), Optional.empty());
+        return new KnownLayout(name, Pattern.compile(sign), columns, ZoneId.of("UTC"), Optional.empty(), false);
     }
 
     /** A layout that has all of these names, in any order. */
@@ -146,10 +166,14 @@ record KnownLayout(String name, Pattern sign, String columns, ZoneId zone, Optio
     }
 
     private KnownLayout in(String otherZone) {
-        return new KnownLayout(name, sign, columns, ZoneId.of(otherZone), timeUnit);
+        return new KnownLayout(name, sign, columns, ZoneId.of(otherZone), timeUnit, days);
     }
 
     private KnownLayout fromMidnight() {
-        return new KnownLayout(name, sign, columns, zone, Optional.of(ReadHints.Unit.MS));
+        return new KnownLayout(name, sign, columns, zone, Optional.of(ReadHints.Unit.MS), days);
+    }
+
+    private KnownLayout ofDays() {
+        return new KnownLayout(name, sign, columns, zone, timeUnit, true);
     }
 }

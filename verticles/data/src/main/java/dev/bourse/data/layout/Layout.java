@@ -37,6 +37,8 @@ final class Layout {
     private final Set<ColumnRole> decided = EnumSet.noneOf(ColumnRole.class);
     private final List<String> problems = new ArrayList<>();
     private final boolean book;
+    private final Set<ColumnRole> stated;
+    private int openOfTheDay = NONE;
 
     Layout(FileName file, Row first, Map<ColumnRole, String> given) {
         names = first.names();
@@ -56,6 +58,7 @@ final class Layout {
         }
         takeByName(ColumnRole.SYMBOL, first.hasNames() ? List.of() : List.of("symbol"));
         ColumnRole.parseColumns(known.columns()).forEach(this::assign);
+        stated = EnumSet.copyOf(decided);
         boolean priceIsNamed = has(ColumnRole.PRICE);
         takeUsualNames(first);
         chooseKind(!priceIsNamed && isBar(first));
@@ -87,6 +90,25 @@ final class Layout {
     /** Whether the rows are levels of an order book, whose prices are not those of trades. */
     boolean isBook() {
         return book;
+    }
+
+    /** Whether only its name makes a volume the size of a trade. Vendors also mean the sum of the day by that name. */
+    boolean maySumSizes() {
+        return has(ColumnRole.PRICE)
+                && has(ColumnRole.SIZE)
+                && !stated.contains(ColumnRole.SIZE)
+                && plainNames.get(column(ColumnRole.SIZE)).matches("(base)?vol(ume)?|v");
+    }
+
+    /** The column with an open that is ignored, since the rows seem to be those of a ticker. */
+    int openOfTheDay() {
+        return openOfTheDay;
+    }
+
+    /** What the prices of the rows are. Two files with different content can describe the same trades. */
+    String content() {
+        boolean aggregated = known.name().contains("aggregated") || plainNames.contains("aggtradeid");
+        return has(ColumnRole.CLOSE) ? FileContent.BARS : aggregated ? "aggregated trades" : FileContent.TRADES;
     }
 
     boolean isUsable() {
@@ -180,11 +202,19 @@ final class Layout {
         if (priceEndsBar) {
             move(ColumnRole.PRICE, ColumnRole.CLOSE);
         }
+        if (has(ColumnRole.PRICE) && has(ColumnRole.HIGH) && has(ColumnRole.LOW)) {
+            // A ticker. Its volume is that of the day, like its high and low.
+            openOfTheDay = stated.contains(ColumnRole.PRICE) ? NONE : column(ColumnRole.OPEN);
+            columns[ColumnRole.SIZE.ordinal()] = maySumSizes() ? NONE : column(ColumnRole.SIZE);
+        }
+        if (!has(ColumnRole.ID)) {
+            columns[ColumnRole.VENUE.ordinal()] = NONE;
+        }
         if (has(ColumnRole.PRICE) || (has(ColumnRole.BID) && !has(ColumnRole.OPEN))) {
             OF_BARS.forEach(role -> columns[role.ordinal()] = NONE);
         }
         if (has(ColumnRole.CLOSE) || (!has(ColumnRole.PRICE) && has(ColumnRole.BID))) {
-            Stream.of(ColumnRole.KIND, ColumnRole.ID, ColumnRole.CONDITIONS)
+            Stream.of(ColumnRole.KIND, ColumnRole.ID, ColumnRole.VENUE, ColumnRole.CONDITIONS)
                     .forEach(role -> columns[role.ordinal()] = NONE);
         }
     }
@@ -228,7 +258,7 @@ final class Layout {
         return Math.abs(one / other - 1) < 0.005;
     }
 
-    private static double roughly(Row row, int column) {
+    static double roughly(Row row, int column) {
         return row.text(column).matches("\\d+\\.?\\d*") ? Double.parseDouble(row.text(column)) : Double.NaN;
     }
 

@@ -8,6 +8,8 @@ import dev.bourse.shared.message.TickFlags;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -21,6 +23,9 @@ final class RowTicks {
 
     /** A ratio with so many decimals can be a rounded fraction. */
     private static final int ROUNDED_DECIMALS = 6;
+
+    /** The price of an empty side in the files of Databento. */
+    private static final byte[] UNDEFINED = Long.toString(Long.MAX_VALUE).getBytes(StandardCharsets.US_ASCII);
 
     private static final int RATIO_DECIMALS = 12;
     private static final int MOST_OLD_SHARES = 1_000;
@@ -69,10 +74,18 @@ final class RowTicks {
         quote(row);
         if (layout.has(ColumnRole.CLOSE)) {
             bar(row);
-        } else if (kind != TickFlags.SPLIT && (count == 0 || has(row, ColumnRole.PRICE))) {
+        } else if (kind != TickFlags.SPLIT && (count == 0 || hasNewTrade(row))) {
             trade(row, kind);
         }
         return RecordVerdict.ACCEPTED;
+    }
+
+    /** Beside a quote, a price of 0 without a size means that there was no trade. */
+    private boolean hasNewTrade(Row row) {
+        return has(row, ColumnRole.PRICE)
+                && !words.repeatsTrade(row)
+                && (units(row, ColumnRole.PRICE, true) != 0
+                        || (has(row, ColumnRole.SIZE) && units(row, ColumnRole.SIZE, false) != 0));
     }
 
     private RecordVerdict quoteOfBook(Row row) {
@@ -132,11 +145,15 @@ final class RowTicks {
     }
 
     private void side(Row row, ColumnRole price, ColumnRole size, int flags) {
-        FileTick tick = priced(row, price, flags);
+        FileTick tick = isUndefined(row, layout.column(price)) ? next(flags) : priced(row, price, flags);
         if (has(row, size)) {
             size(row, size, tick);
         }
         tick.flags |= tick.price == 0 && tick.size == 0 ? TickFlags.EMPTY : 0;
+    }
+
+    private static boolean isUndefined(Row row, int column) {
+        return Arrays.equals(row.bytes(), row.from(column), row.to(column), UNDEFINED, 0, UNDEFINED.length);
     }
 
     /** A rising bar has its low before its high. The close has the whole volume. */

@@ -91,13 +91,19 @@ public final class Survey {
      * Creates the reader for all rows of the file.
      *
      * @param notes receives sentences on how the file is understood, possibly more than once
-     * @throws IllegalArgumentException if no row had the columns of a tick
+     * @throws IllegalArgumentException if no row had the columns of a tick, or if a column has two readings
      */
     public RowReader reader(SymbolCache symbols, Consumer<String> notes) {
         if (sample.isEmpty() && !layouts.isEmpty()) {
             throw new IllegalArgumentException(
                     layouts.values().iterator().next().problem());
         }
+        layouts.values()
+                .forEach(layout -> ColumnTrends.check(
+                        layout,
+                        sample.stream()
+                                .filter(row -> layoutOf(row).equals(layout))
+                                .toList()));
         order().filter(order -> needsOrder)
                 .ifPresent(order -> notes.accept(
                         "dates begin with the " + (order == DateOrder.DMY ? "day" : "month") + " (--date-order)"));
@@ -108,6 +114,16 @@ public final class Survey {
             notes.accept("a point in a number separates decimals, not thousands (--decimal-mark)");
         }
         return new RowReader(this, hints.symbol().orElseGet(file::symbol), symbols, notes);
+    }
+
+    /** What the first rows are. */
+    public FileContent content() {
+        Optional<Layout> first = sample.stream().findFirst().map(this::layoutOf);
+        return new FileContent(
+                first.map(Layout::content).orElse(FileContent.TRADES),
+                first.filter(layout -> !layout.has(ColumnRole.SYMBOL)).isPresent()
+                        && hints.symbol().isEmpty()
+                        && file.hasOwnSymbol());
     }
 
     /** The rows of a table have one layout. Messages in JSON have one for each list of names. */

@@ -102,7 +102,7 @@ final class TimeText {
             return inZone(row, day, timeOfDay());
         }
         readDate();
-        if (at == end && hints.zone().isEmpty()) {
+        if ((at == end || layout.known().days()) && hints.zone().isEmpty()) {
             form = "dates of the trading calendar";
             return Duration.between(Instant.EPOCH, hints.calendar().bounds(date).start())
                     .toNanos();

@@ -18,6 +18,16 @@ final class Words {
     /** The kind of a row about the connection or the venue. */
     static final int REFERENCE = -2;
 
+    /** MetaTrader's TICK_FLAG_LAST and TICK_FLAG_VOLUME. */
+    private static final int NEW_TRADE = 8 | 16;
+
+    /** MetaTrader's TICK_FLAG_BUY. */
+    private static final int BOUGHT = 32;
+
+    /** MetaTrader's TICK_FLAG_SELL. */
+    private static final int SOLD = 64;
+
+    private static final int VENUE_BITS = 12;
     private static final long FNV_BASIS = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 
@@ -83,9 +93,30 @@ final class Words {
 
     /** The {@link TickFlags} of the aggressor and of the sale conditions. */
     int flags(Row row) {
-        int taker = side(row, ColumnRole.SIDE);
+        int taker = layout.has(ColumnRole.CHANGE_MASK) ? sideInMask(row) : side(row, ColumnRole.SIDE);
         int maker = taker == 0 ? side(row, ColumnRole.MAKER_SIDE) : 0;
         return (maker == 0 ? taker : maker ^ (TickFlags.BUY | TickFlags.SELL)) | conditions(row);
+    }
+
+    /** Whether the price and the size are only those of an earlier trade. */
+    boolean repeatsTrade(Row row) {
+        return layout.has(ColumnRole.CHANGE_MASK) && (changes(row) & NEW_TRADE) == 0;
+    }
+
+    private int sideInMask(Row row) {
+        return switch (changes(row) & (BOUGHT | SOLD)) {
+            case BOUGHT -> TickFlags.BUY;
+            case SOLD -> TickFlags.SELL;
+            default -> 0;
+        };
+    }
+
+    private int changes(Row row) {
+        try {
+            return Integer.parseInt(word(row, ColumnRole.CHANGE_MASK));
+        } catch (NumberFormatException invalid) {
+            throw unknown(row, ColumnRole.CHANGE_MASK, "whole numbers");
+        }
     }
 
     /** Whether the row is a trade that was cancelled, or the tape's record of a cancellation or correction. */
@@ -113,8 +144,20 @@ final class Words {
         };
     }
 
-    /** See {@link FileTick#id}. Vendors write 0 or a word for null if a trade has no id. */
+    /** See {@link FileTick#id}. Each venue counts by itself, so the lowest bits tell the venues apart. */
     long id(Row row) {
+        long id = writtenId(row);
+        if (id == FileTick.NO_ID || !layout.has(ColumnRole.VENUE)) {
+            return id;
+        }
+        int venue = word(row, ColumnRole.VENUE).hashCode();
+        return id >>> (Long.SIZE - 2 - VENUE_BITS) == 0
+                ? id << VENUE_BITS | (venue & ((1 << VENUE_BITS) - 1))
+                : id > 0 ? id : FileTick.unorderedId(id ^ venue);
+    }
+
+    /** Vendors write 0 or a word for null if a trade has no id. */
+    private long writtenId(Row row) {
         int column = layout.column(ColumnRole.ID);
         if (isNull(row, column)) {
             return FileTick.NO_ID;
