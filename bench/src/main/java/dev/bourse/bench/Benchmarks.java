@@ -26,8 +26,13 @@ import org.openjdk.jmh.Main;
 public final class Benchmarks {
     private Benchmarks() {}
 
-    /** Runs the benchmarks. The exit code is 2 if the name is unknown. */
+    /** Runs the benchmarks. The exit code is 1 if one fails, and 2 if the name is unknown. */
     public static void main(String[] arguments) throws Exception {
+        // Otherwise the threads of Vert.x or Aeron would keep the process of a failed benchmark alive.
+        Thread.currentThread().setUncaughtExceptionHandler((main, failure) -> {
+            main.getThreadGroup().uncaughtException(main, failure);
+            System.exit(1);
+        });
         if (arguments.length == 0) {
             PipelineBench.main(arguments);
             MatchingBench.main(arguments);

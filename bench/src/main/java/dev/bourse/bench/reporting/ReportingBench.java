@@ -35,7 +35,7 @@ import org.agrona.IoUtil;
 /**
  * Measures the reports with a PostgreSQL server of its own, which forces each transaction to the disk.
  *
- * <p>Arguments: commands of the simulated exchange (400000), rows of the trade history (10000000).
+ * <p>Arguments: commands of the simulated exchange (400000), rows of the trade history (10000000, or 0 for none).
  */
 public final class ReportingBench {
     private static final long START = 1_767_571_200_000_000L;
@@ -79,7 +79,9 @@ public final class ReportingBench {
                     Database.of(vertx, DatabaseOptions.from(settings)),
                     ProcessHandle.of(server.pid()).orElseThrow());
             bench.write(commands);
-            bench.query(rows);
+            if (rows > 0) {
+                bench.query(rows);
+            }
             await(vertx.close());
         } finally {
             IoUtil.delete(folder.toFile(), true);
