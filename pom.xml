@@ -38,6 +38,7 @@
     <module>verticles/standalone</module>
     <module>chaos</module>
     <module>bench</module>
+    <module>build/lint</module>
     <module>checks</module>
   </modules>
 
@@ -280,7 +281,7 @@
     </pluginManagement>
 
     <plugins>
-      <!-- One compiler for all modules, in the JVM of Maven. So Maven needs the JDK 25, and .mvn/jvm.config for Error Prone. -->
+      <!-- One compiler for all modules, in the JVM of Maven. So Maven needs the JDK 25. Error Prone runs in build/lint. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -289,25 +290,9 @@
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>-Xlint:all,-processing,-serial,-this-escape,-restricted,-classfile,-options,-requires-automatic,-path</arg>
             <arg>-Werror</arg>
-            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:StringSplitter:OFF -Xep:NonApiType:OFF -Xep:ByteBufferBackingArray:OFF -Xep:MissingOverride:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:EnumOrdinal:OFF -Xep:ThreadPriorityCheck:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:InlineMeSuggester:OFF -Xep:MissingSummary:OFF -Xep:AnnotateFormatMethod:OFF -Xep:TypeParameterUnusedInFormals:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>
@@ -315,6 +300,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>${jar-plugin.version}</version>
         <configuration>
+          <skipIfEmpty>true</skipIfEmpty>
           <archive>
             <!--
               Each jar runs where it was built. Its class path names the jars of this machine; the fat jar has none. All jars
@@ -374,27 +360,35 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.jacoco</groupId>
-        <artifactId>jacoco-maven-plugin</artifactId>
-        <version>${jacoco.version}</version>
-        <configuration>
-          <propertyName>jacoco.line</propertyName>
-        </configuration>
-        <executions>
-          <execution>
-            <id>agent</id>
-            <goals><goal>prepare-agent</goal></goals>
-            <configuration>
-              <includes><include>dev.bourse.*</include></includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <!-- './bourse test' with coverage. The report is in the module checks. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <configuration>
+              <propertyName>jacoco.line</propertyName>
+            </configuration>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals><goal>prepare-agent</goal></goals>
+                <configuration>
+                  <includes><include>dev.bourse.*</include></includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!--
       The short build of './bourse run': jars without fat jars, without tests and without checks of the code.
       It has folders of its own, so that the full build checks everything.
@@ -403,7 +397,6 @@
       <id>run</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <jacoco.skip>true</jacoco.skip>
       </properties>
       <build>
         <directory>${project.basedir}/target/run</directory>
@@ -415,13 +408,6 @@
               <showWarnings>false</showWarnings>
               <compilerArgs combine.self="override"/>
               <annotationProcessorPaths combine.self="override"/>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-jar-plugin</artifactId>
-            <configuration>
-              <skipIfEmpty>true</skipIfEmpty>
             </configuration>
           </plugin>
         </plugins>

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.chaos;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.onnx;
-
-import org.jspecify.annotations.NullMarked;

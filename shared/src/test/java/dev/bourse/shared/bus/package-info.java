@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.shared.bus;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.shared.calendar;
-
-import org.jspecify.annotations.NullMarked;

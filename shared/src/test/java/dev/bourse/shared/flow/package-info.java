@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.shared.flow;
-
-import org.jspecify.annotations.NullMarked;

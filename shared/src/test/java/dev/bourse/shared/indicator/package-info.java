@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.shared.indicator;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.shared.log;
-
-import org.jspecify.annotations.NullMarked;

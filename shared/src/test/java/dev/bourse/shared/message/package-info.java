@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.shared.message;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.classification.checkpoint;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.classification.evaluation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.classification.partition;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.classification.payload;
-
-import org.jspecify.annotations.NullMarked;

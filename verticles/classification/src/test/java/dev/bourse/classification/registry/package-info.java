@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.classification.registry;
-
-import org.jspecify.annotations.NullMarked;

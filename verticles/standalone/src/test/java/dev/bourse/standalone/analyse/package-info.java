@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.standalone.analyse;
-
-import org.jspecify.annotations.NullMarked;

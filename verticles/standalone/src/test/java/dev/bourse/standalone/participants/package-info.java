@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.standalone.participants;
-
-import org.jspecify.annotations.NullMarked;

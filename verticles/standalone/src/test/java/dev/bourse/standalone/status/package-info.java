@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.standalone.status;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.standalone.supervise;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.standalone.trading;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.state.arithmetic;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.state.bar;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.state.checkpoint;
-
-import org.jspecify.annotations.NullMarked;

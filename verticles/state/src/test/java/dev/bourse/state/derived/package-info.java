@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.state.derived;
-
-import org.jspecify.annotations.NullMarked;

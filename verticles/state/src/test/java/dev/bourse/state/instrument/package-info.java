@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.state.instrument;
-
-import org.jspecify.annotations.NullMarked;

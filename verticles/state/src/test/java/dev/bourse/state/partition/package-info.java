@@ -1,4 +1,0 @@
-@NullMarked
-package dev.bourse.state.partition;
-
-import org.jspecify.annotations.NullMarked;
