@@ -16,6 +16,7 @@ import dev.bourse.shared.process.JavaCommand;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.sqlclient.Pool;
+import io.vertx.sqlclient.SqlConnection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +109,24 @@ class ExactlyOnceIT {
         Eventually.equal(true, writer::isIdle);
         assertThat(writer.failures()).isOne();
         assertThat(join(Totals.in(database))).isEqualTo(before);
+    }
+
+    @Test
+    @DisplayName("and a running report does not hold up a new day")
+    void newDayBesideAReport() {
+        RecordedExchange exchange = new RecordedExchange(8).trade(2_000);
+        ReportWriter writer = openWriter();
+        SqlConnection report = join(database.getConnection());
+        join(report.query("BEGIN; SELECT FROM reporting.executions, reporting.orders")
+                .execute());
+
+        for (RowBatch batch : batches(exchange, writer)) {
+            Eventually.equal(false, writer::isBusy);
+            writer.write(batch);
+        }
+
+        Eventually.equal(true, writer::isIdle);
+        assertThat(join(Totals.in(database))).isEqualTo(Totals.of(exchange));
     }
 
     @Test

@@ -134,7 +134,7 @@ final class WriterConnection {
                 .eventually(connection::close);
     }
 
-    /** Such a change locks whole tables, so it runs between two batches. */
+    /** Such a change can lock whole tables, so it runs between two batches. */
     private void changePartitions(Supplier<Future<?>> change) {
         lastChange = lastChange.compose(done -> change.get());
         lastPartitionChange = lastChange;
