@@ -3,6 +3,7 @@ package dev.bourse.data.file;
 import dev.bourse.data.layout.FileContent;
 import dev.bourse.data.layout.FileTick;
 import dev.bourse.shared.message.TickFlags;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -19,6 +20,11 @@ import org.jspecify.annotations.Nullable;
 final class Overlaps {
     /** Bounds the memory. Further files are compared with these only. */
     private static final int MOST_SPANS = 200_000;
+
+    /** With fewer, the shortest one can be a gap, such as a weekend. */
+    private static final int LEAST_STEPS = 4;
+
+    private static final long DAY = Duration.ofDays(1).toNanos();
 
     private final Map<Integer, List<Span>> earlier = new HashMap<>();
     private @Nullable Span[] current = {};
@@ -78,6 +84,7 @@ final class Overlaps {
         private long last;
         private long previous;
         private long shortestStep = Long.MAX_VALUE;
+        private long steps;
         private long checksum;
 
         Span(String file, FileContent content, FileTick tick) {
@@ -95,19 +102,20 @@ final class Overlaps {
             if (tick.nanos != previous) {
                 shortestStep = Math.min(shortestStep, Math.abs(tick.nanos - previous));
                 previous = tick.nanos;
+                steps++;
             }
             checksum += (tick.nanos * 31 + tick.price) * 31 + tick.size;
         }
 
         Optional<String> conflictWith(Span other) {
-            if (first > other.last || last < other.first) {
+            if (first > other.end() || end() < other.first) {
                 return Optional.empty();
             }
             String apart = ". Their volumes would be added. Analyse them one by one";
             if (!content.kind().equals(other.content.kind())) {
                 return Optional.of("as " + other.content.kind() + " and not as " + content.kind() + apart);
             }
-            if (content.kind().equals(FileContent.BARS) && hasOtherLengthThan(other)) {
+            if (hasLongerBarsThan(other) || other.hasLongerBarsThan(this)) {
                 return Optional.of("as bars of another length" + apart);
             }
             if (hasIds && other.hasIds) {
@@ -124,10 +132,17 @@ final class Overlaps {
                     : Optional.empty();
         }
 
+        /** The last moment of the last bar, as far as the file shows it. A single bar at midnight is that of a day. */
+        private long end() {
+            boolean hasLength = steps >= LEAST_STEPS || (steps == 0 && first % DAY == 0);
+            return content.kind().equals(FileContent.BARS) && hasLength ? last + Math.min(shortestStep, DAY) - 1 : last;
+        }
+
         /** Days and months differ in length, but not by half. */
-        private boolean hasOtherLengthThan(Span other) {
-            long longer = Math.max(shortestStep, other.shortestStep);
-            return longer != Long.MAX_VALUE && longer / 3 * 2 > Math.min(shortestStep, other.shortestStep);
+        private boolean hasLongerBarsThan(Span other) {
+            return content.kind().equals(FileContent.BARS)
+                    && steps >= LEAST_STEPS
+                    && shortestStep / 3 * 2 > other.shortestStep;
         }
     }
 }

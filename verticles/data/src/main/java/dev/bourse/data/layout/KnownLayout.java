@@ -25,6 +25,7 @@ record KnownLayout(
     private static final String OHLC = "time=1,open=2,high=3,low=4,close=5";
     private static final String LEAN_EQUITY = "(?!.*/(crypto|forex|cfd|future|index)\\w*/)";
     private static final String LEAN_BAR = "time=1,open=2/10000,high=3/10000,low=4/10000,close=5/10000,size=6";
+    private static final String SIERRA = ".*\\|Date, ?Time, ?Open, ?High, ?Low, ?Last,.*\\|";
     private static final String NANO = "/1000000000";
 
     /** The first match wins. */
@@ -48,8 +49,9 @@ record KnownLayout(
             named("MetaTrader ticks", "bid ask last time_msc flags volume_real", "size=volume_real,change-mask=flags"),
             named("MetaTrader ticks", "bid ask last volume flags", "change-mask=flags"),
             named("MetaTrader ticks", "<BID> <ASK> <LAST> <FLAGS>", "change-mask=<FLAGS>"),
-            // Its rows of single trades have an open of 0, and their quote as high and low.
-            of("Sierra Chart bars", ".*\\|Date, ?Time, ?Open, ?High, ?Low, ?Last,.*\\|[^,]*,[^,]*,(?!0,).*", "close=6"),
+            // A single trade has an open of 0, and its quote as high and low.
+            of("Sierra Chart trades", SIERRA + "[^,]*,[^,]*,0(\\.0+)?,.*", "price=6,size=7"),
+            of("Sierra Chart bars", SIERRA + ".*", "close=6"),
             named("yfinance days", "Date Close Dividends", "").ofDays(),
             named("MetaTrader bars", "<TICKVOL> <VOL>", "size=<TICKVOL>"),
             of("yfinance", ".*\\|Price,.*\\|Ticker,.*", "time=1"),

@@ -107,8 +107,12 @@ final class Layout {
 
     /** What the prices of the rows are. Two files with different content can describe the same trades. */
     String content() {
+        if (has(ColumnRole.CLOSE)) {
+            return FileContent.BARS;
+        }
         boolean aggregated = known.name().contains("aggregated") || plainNames.contains("aggtradeid");
-        return has(ColumnRole.CLOSE) ? FileContent.BARS : aggregated ? "aggregated trades" : FileContent.TRADES;
+        // An id with its venue is not equal to the same id without one.
+        return (aggregated ? "aggregated trades" : FileContent.TRADES) + (has(ColumnRole.VENUE) ? " of venues" : "");
     }
 
     boolean isUsable() {

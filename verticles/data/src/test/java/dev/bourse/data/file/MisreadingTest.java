@@ -70,7 +70,9 @@ final class MisreadingTest {
             value = {
                 TRADES + "|" + BARS + "| as trades and not as bars",
                 TRADES + "| time,price,size,agg_trade_id/@1,5,3,1 | as trades and not as aggregated trades",
-                BARS + "| time,open,close/@0,5,6/@5,5,6 | as bars of another length",
+                BARS + "| time,open,close/@0,5,6/@2,5,6/@4,5,6/@6,5,6/@8,5,6 | as bars of another length",
+                "time,open,close/2025-03-04,5,6 |" + TRADES + "| as bars and not as trades",
+                "time,price,id/@1,5,7 | time,price,id,exchange/@1,5,7,N | as trades and not as trades of venues",
                 TRADES + "|" + TRADES + "| with the same values",
                 TRADES + "| time,price,size/@2,50,1 | by its name. They can be one instrument or two"
             })
@@ -89,6 +91,7 @@ final class MisreadingTest {
                 "ABC_1.csv      |" + TRADES + "| ABC_2.csv      | time,price,size/@3,7,1/@4,7,1 | ''           | 4",
                 "ABC_1.csv      |" + TRADES + "| ABC_2.csv      | time,price,size/@2,7,1        | --symbol ABC | 3",
                 "ABC/part-0.csv |" + TRADES + "| ABC/part-1.csv | time,price,size/@2,7,1        | ''           | 3",
+                "ABC_1.csv      |" + BARS + "  | ABC_2.csv      | time,open,close/@0,5,6/@5,5,6 | ''           | 12",
                 "ABC_trades.csv |" + TRADES + "| ABC_quotes.csv | time,bid,ask/@2,4,7           | ''           | 4",
                 "ABC_1.csv      |" + BARS + "  | ABC_2.csv      |" + BARS + "                   | ''           | 8"
             })
