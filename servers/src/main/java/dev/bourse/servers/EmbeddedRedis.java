@@ -102,8 +102,13 @@ public final class EmbeddedRedis implements AutoCloseable {
         try {
             ServerPassword.write(PrivateFiles.folder(folder), password);
             ServerProcess launched = startProcess();
+            try {
+                RunningRedis.write(folder, url(), launched.pid());
+            } catch (IOException unrecorded) {
+                launched.kill();
+                throw unrecorded;
+            }
             server = launched;
-            RunningRedis.write(folder, url(), launched.pid());
             return launched;
         } catch (IOException failed) {
             throw new StartFailure("cannot use " + folder + " for Redis: " + failed.getMessage(), failed);
