@@ -4,11 +4,9 @@ import dev.bourse.shared.access.Secret;
 import dev.bourse.shared.config.StartFailure;
 import dev.bourse.shared.file.PrivateFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -66,11 +64,7 @@ public final class Folder implements AutoCloseable {
     /** Writes a file that only the owner can read. Replaces an existing one. */
     public Path write(String name, String text) throws IOException {
         Path file = path.resolve(name);
-        Files.deleteIfExists(file);
-        try (FileChannel out = PrivateFiles.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            out.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
-            out.force(true);
-        }
+        PrivateFiles.replace(file, text);
         return file;
     }
 
