@@ -23,11 +23,17 @@ final class ClusterXml {
 
     private ClusterXml() {}
 
-    /** Reads a file, or the one in the jar. Only a changed file is checked against the schema, which takes 0.2 s. */
+    /**
+     * Reads a file, or the one in the jar. The check against the schema takes 0.2 s. So only a changed file is checked,
+     * unless Hazelcast's system property says otherwise.
+     */
     static synchronized Config load(Optional<Path> file) {
+        boolean decided = System.getProperty(VALIDATES) != null;
         try {
             boolean changed = file.isPresent() && isChanged(file.get());
-            System.setProperty(VALIDATES, String.valueOf(changed));
+            if (!decided) {
+                System.setProperty(VALIDATES, String.valueOf(changed));
+            }
             if (changed) {
                 checkXml(file.get());
             }
@@ -45,7 +51,9 @@ final class ClusterXml {
                             + "; compare it with the repository's cluster.xml",
                     invalid);
         } finally {
-            System.clearProperty(VALIDATES);
+            if (!decided) {
+                System.clearProperty(VALIDATES);
+            }
         }
     }
 
