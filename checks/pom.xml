@@ -20,12 +20,7 @@
         <artifactId>jackson-annotations</artifactId>
         <version>${jackson3-annotations.version}</version>
       </dependency>
-      <dependency>
-      <groupId>dev.bourse</groupId>
-      <artifactId>bourse-chaos-venues</artifactId>
-      <scope>test</scope>
-    </dependency>
-  </dependencies>
+    </dependencies>
   </dependencyManagement>
 
   <!-- All modules with code. The coverage report includes only the modules in this list. -->
@@ -117,6 +112,10 @@
     <dependency>
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-standalone</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-chaos-venues</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>

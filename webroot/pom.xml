@@ -16,6 +16,7 @@
 
   <properties>
     <skipTests>false</skipTests>
+    <page-tests.skip>${skipTests}</page-tests.skip>
   </properties>
 
   <build>
@@ -42,7 +43,7 @@
             <phase>test</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${page-tests.skip}</skip>
               <arguments><argument>test</argument></arguments>
             </configuration>
           </execution>
