@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 
 /** Every process describes the whole cluster. */
 class ClusterRegistryIT {
-    private final TestNode.TestCluster cluster = TestNode.cluster().with("cluster.partitions", "8");
+    /** So many that each of two members gets some. */
+    private static final int PARTITIONS = 64;
+
+    private final TestNode.TestCluster cluster = TestNode.cluster();
 
     @Test
     void everyMemberReportsTheSameOwnersAndTheSizeOfTheLogs() {
@@ -22,10 +25,15 @@ class ClusterRegistryIT {
                 TestNode second = cluster.with("node.name", "two").start("state", "web")) {
             register(first);
             register(second);
-            Eventually.equal(8, () -> held(first) + held(second));
+            TestNode.awaitShares("state", first, second);
             ReplayLog log = first.node().logs().ticks();
             await(log.open(3, 5));
             await(log.append(3, 5, List.of(entry(1), entry(2)), Optional.empty()));
+
+            Eventually.equal(
+                    true,
+                    () -> owners(view(first)).size() == PARTITIONS
+                            && owners(view(first)).equals(owners(view(second))));
 
             JsonObject view = view(second);
 
@@ -33,7 +41,7 @@ class ClusterRegistryIT {
             assertThat(view.getBoolean("suspended")).isFalse();
             assertThat(view.getJsonObject("self").getString("name")).isEqualTo("two");
             assertThat(groups(view)).isEqualTo(Map.of("one", "[state]", "two", "[state, web]"));
-            assertThat(owners(view)).isEqualTo(owners(view(first))).hasSize(8);
+            assertThat(owners(view)).isEqualTo(owners(view(first))).hasSize(PARTITIONS);
             JsonObject third = view.getJsonArray("partitions").getJsonObject(3);
             assertThat(third.getJsonObject("log").getLong("last")).isEqualTo(2);
             assertThat(third.getJsonObject("log").getLong("entries")).isEqualTo(2);
@@ -48,13 +56,13 @@ class ClusterRegistryIT {
             TestNode second = cluster.with("node.name", "two").start("state");
             register(first);
             register(second);
-            Eventually.equal(8, () -> held(first) + held(second));
-            Eventually.equal(8, () -> owners(view(first)).size());
+            TestNode.awaitShares("state", first, second);
+            Eventually.equal(PARTITIONS, () -> owners(view(first)).size());
             int lost = held(second);
-            assertThat(lost).isBetween(1, 7);
+            assertThat(lost).isBetween(1, PARTITIONS - 1);
 
             second.kill();
-            Eventually.equal(8, () -> held(first));
+            Eventually.equal(PARTITIONS, () -> held(first));
 
             JsonObject failover = view(first).getJsonObject("failovers").getJsonObject("state");
             assertThat(failover.getString("by")).isEqualTo("one");

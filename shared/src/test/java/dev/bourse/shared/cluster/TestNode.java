@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A real node for tests, with its own Hazelcast member and Vert.x. It runs without a cluster, or in one that only tests
@@ -118,6 +120,21 @@ public final class TestNode implements AutoCloseable {
     /** The metrics of the node. */
     public PrometheusTelemetry telemetry() {
         return telemetry;
+    }
+
+    /** Waits until no partition of a group moves any more. The ids of nodes are random, so one may hold none. */
+    public static void awaitShares(String group, TestNode... nodes) {
+        List<String> ids = Stream.of(nodes).map(TestNode::id).toList();
+        int partitions = nodes[0].node().partitions().count();
+        for (TestNode each : nodes) {
+            Eventually.equal(
+                    OwnershipPlan.of(partitions, each.id(), ids, Set.of()).acquire(),
+                    () -> each.node().ownership().held(group).keySet());
+        }
+    }
+
+    private String id() {
+        return node().hazelcast().getCluster().getLocalMember().getAttribute(HazelcastConfiguration.NODE);
     }
 
     /** Waits for a status of a check. It follows the members and the partitions with a delay. */

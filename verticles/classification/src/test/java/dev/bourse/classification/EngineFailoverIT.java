@@ -72,7 +72,7 @@ class EngineFailoverIT {
                 TestNode second = cluster.start("classification")) {
             deploy(first, registry);
             deploy(second, registry);
-            Eventually.equal(true, () -> held(first) > 0 && held(first) + held(second) == PARTITIONS);
+            TestNode.awaitShares("classification", first, second);
             addInstruments(front.node());
             registry.put(StepEngine.ID, "1");
             sendUntilAllHaveSignalsOf("1");
@@ -117,10 +117,6 @@ class EngineFailoverIT {
                                 "0s",
                                 "redis.url",
                                 registry.url()))));
-    }
-
-    private static int held(TestNode node) {
-        return node.node().ownership().held("classification").size();
     }
 
     private void addInstruments(Node node) {
