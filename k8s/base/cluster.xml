@@ -14,6 +14,8 @@
     <property name="hazelcast.phone.home.enabled">false</property>
     <!-- The process stops Hazelcast itself, after it has transferred its partitions to other members. -->
     <property name="hazelcast.shutdownhook.enabled">false</property>
+    <!-- Prometheus has memory and load. -->
+    <property name="hazelcast.health.monitoring.level">OFF</property>
     <property name="hazelcast.socket.bind.any">false</property>
     <!-- Closed connections reveal a killed process within 0.1 s. -->
     <property name="hazelcast.connection.monitor.interval">20</property>
