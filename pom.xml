@@ -301,6 +301,8 @@
         <version>${jar-plugin.version}</version>
         <configuration>
           <skipIfEmpty>true</skipIfEmpty>
+          <!-- For build/lint, './bourse test' needs the jars of tests although it skips their compilation. -->
+          <skip>false</skip>
           <archive>
             <!--
               Each jar runs where it was built. Its class path names the jars of this machine; the fat jar has none. All jars
