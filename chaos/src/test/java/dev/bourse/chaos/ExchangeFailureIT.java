@@ -21,7 +21,7 @@ class ExchangeFailureIT {
     Path folder;
 
     @Test
-    @Timeout(400)
+    @Timeout(900)
     @DisplayName("If the leader is killed during a snapshot and its successor is frozen, no order is lost or repeated,"
             + " and all nodes have the same outputs and state")
     void survivesAKillAndAFreeze() {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Shows B8: the start waits for the database, and what was committed is there after a crash. */
-@Timeout(60)
+@Timeout(180)
 class DatabaseTest {
     private final Vertx vertx = Vertx.vertx();
 

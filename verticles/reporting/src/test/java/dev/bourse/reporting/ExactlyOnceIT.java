@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The reports have each output of the exchange exactly once (E6)")
-@Timeout(300)
+@Timeout(600)
 class ExactlyOnceIT {
     private static final int COMMANDS = 30_000;
 

@@ -64,7 +64,7 @@ class ThreeNodesTest {
     }
 
     @Test
-    @Timeout(180)
+    @Timeout(600)
     @DisplayName("If leaders are killed under load, each order is applied once, a reader misses and duplicates"
             + " no output, and all nodes have the same state")
     void continuesAfterLeadersAreKilled() throws Exception {

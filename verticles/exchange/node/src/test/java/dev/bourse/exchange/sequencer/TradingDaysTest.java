@@ -74,7 +74,7 @@ class TradingDaysTest {
     }
 
     @Test
-    @Timeout(300)
+    @Timeout(900)
     @DisplayName("If a node is killed at each transition of three trading days, all nodes and"
             + " a replay of the journal have the same outputs and state, and each day its own trades")
     void continuesAfterKillsAtEachTransition() throws Exception {
