@@ -26,6 +26,7 @@ record KnownLayout(
     private static final String LEAN_EQUITY = "(?!.*/(crypto|forex|cfd|future|index)\\w*/)";
     private static final String LEAN_BAR = "time=1,open=2/10000,high=3/10000,low=4/10000,close=5/10000,size=6";
     private static final String SIERRA = ".*\\|Date, ?Time, ?Open, ?High, ?Low, ?Last,.*\\|";
+    private static final String NINJA_TICK = "\\d{8} \\d{6} \\d{7},<n>,<n>";
     private static final String NANO = "/1000000000";
 
     /** The first match wins. */
@@ -100,6 +101,9 @@ record KnownLayout(
             bare("HistData bars", "", "\\d{8} \\d{6}(,<n>){4},0", OHLC).in("-05:00"),
             bare("HistData quotes", "", "\\d{8} \\d{9},<n>,<n>,0", "time=1,bid=2,ask=3")
                     .in("-05:00"),
+            bare("NinjaTrader bids", ".*\\.Bid\\.txt", NINJA_TICK + ".*", "time=1,bid=2"),
+            bare("NinjaTrader asks", ".*\\.Ask\\.txt", NINJA_TICK + ".*", "time=1,ask=2"),
+            bare("NinjaTrader ticks", "", NINJA_TICK + ",<n>,<n>", "time=1,price=2,bid=3,ask=4,size=5"),
             bare("TrueFX", "", "\\w{3}/\\w{3},\\d{8} [\\d:.]+,<n>,<n>", "symbol=1,time=2,bid=3,ask=4"),
             bare("Binance trades", "", "<int>(,<n>){3},<time>(,<bool>)+", "id=1,price=2,size=3,time=5,maker-side=6"),
             bare(

@@ -171,7 +171,7 @@ final class TimeText {
         at += dateBytes.length;
     }
 
-    /** Reads 9:30, 09:30:05.123, 9:30 PM, 0930, 093005 or 093005123. */
+    /** Reads 9:30, 09:30:05.123, 9:30 PM, 0930, 093005, 093005123 or NinjaTrader's 093005 1230000. */
     private long timeOfDay() {
         int digits = digitsAhead();
         boolean compact = digits > 2;
@@ -180,6 +180,7 @@ final class TimeText {
         long minute = take(2);
         long second = (compact ? isDigit(at) : skip(':')) ? take(2) : 0;
         require(compact || !isDigit(at));
+        at += digits == 6 && end - at == 8 && bytes[at] == ' ' && isDigit(at + 1) ? 1 : 0;
         long nanos = fraction(SECOND);
         skip(' ');
         if (end - at >= 2 && (bytes[at + 1] | ' ') == 'm' && rest().matches("(?i)[ap]m( .*)?")) {

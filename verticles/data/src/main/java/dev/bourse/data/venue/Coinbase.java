@@ -7,6 +7,7 @@ import dev.bourse.data.venue.VenueEvent.Trade;
 import dev.bourse.data.venue.VenueEvent.Unchecked;
 import io.aeron.Subscription;
 import io.vertx.redis.client.Request;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,8 +54,8 @@ final class Coinbase implements Venue {
                 List.of(new Levels(
                         true,
                         time.isPresent() ? time.millis() : 0,
-                        Level.ofPairs(message.get("bids")),
-                        Level.ofPairs(message.get("asks")),
+                        levels(message.get("bids")),
+                        levels(message.get("asks")),
                         new Unchecked()));
             case "l2update" ->
                 List.of(new Levels(
@@ -93,7 +94,16 @@ final class Coinbase implements Venue {
         return message.get("changes")
                 .items()
                 .filter(change -> change.get(0).is(side))
-                .map(change -> new Level(change.get(1).decimal(), change.get(2).decimal()))
+                .map(change -> level(change.get(1), change.get(2)))
                 .toList();
+    }
+
+    private static List<Level> levels(JsonValue pairs) {
+        return pairs.items().map(pair -> level(pair.get(0), pair.get(1))).toList();
+    }
+
+    /** Coinbase has sent negative sizes such as {@code 0.-10000}. A new connection could get the same level again. */
+    private static Level level(JsonValue price, JsonValue size) {
+        return new Level(price.decimal(), size.text().contains(".-") ? BigDecimal.ZERO : size.decimal());
     }
 }

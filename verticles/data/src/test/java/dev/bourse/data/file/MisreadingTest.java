@@ -42,6 +42,23 @@ final class MisreadingTest {
         assertThat(reading.ticks).map(tick -> tick.split(" ", 3)[2]).containsExactly(ticks.split("/", -1));
     }
 
+    @ParameterizedTest(name = "{0} with {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        CL 04-25.Last.txt | 5;7     | 5 7
+        CL 04-25.Last.txt | 5;4;6;7 | 4 0 bid/6 0 ask/5 7
+        CL 04-25.Bid.txt  | 4;4;6;7 | 4 0 bid
+        CL 04-25.Ask.txt  | 6;7     | 6 0 ask
+        """)
+    void ticksOfNinjaTraderAreNoBarsAndTheirNameTellsQuotesFromTrades(String name, String values, String ticks)
+            throws IOException {
+        Reading reading = Reading.of("", write(name, "20250304 150005 1230000;" + values));
+
+        assertThat(reading.rejects).isEmpty();
+        assertThat(reading.ticks)
+                .map(tick -> tick.replace("2025-03-04T15:00:05.123Z CL 04-25 ", ""))
+                .containsExactly(ticks.split("/", -1));
+    }
+
     @Test
     void aVolumeThatOnlyGrowsIsRefusedUntilTheUserDecides() throws IOException {
         Path file = write(

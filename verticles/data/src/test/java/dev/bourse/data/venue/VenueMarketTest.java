@@ -195,6 +195,18 @@ final class VenueMarketTest {
     }
 
     @Test
+    void aLevelOfCoinbaseWithAGarbledNegativeSizeIsEmpty() {
+        read(
+                new Coinbase(),
+                Dialect.json("{'type':'snapshot','bids':[['6','0.-25'],['5','1'],['4','1']],'asks':[['7','1']]}"));
+        read(
+                new Coinbase(),
+                Dialect.json("{'type':'l2update','time':'2025-03-04T15:00:05Z','changes':[['buy','5','0.-5']]}"));
+
+        assertThat(events).containsExactly("quote 4 7");
+    }
+
+    @Test
     void errorsOfVenuesAndAbsurdNumbersAreNamed() {
         assertThatThrownBy(() -> read(new Kraken(), Dialect.json("{'success':false,'error':'No pair'}")))
                 .hasMessage("No pair");
