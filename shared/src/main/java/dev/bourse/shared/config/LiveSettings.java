@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -19,7 +18,6 @@ import org.slf4j.LoggerFactory;
  * gets its options again. Safe for all threads.
  */
 public final class LiveSettings {
-    private static final Logger LOG = LoggerFactory.getLogger(LiveSettings.class);
 
     private final SettingSources atStart;
     private final List<Follower<?>> followers = new ArrayList<>();
@@ -168,7 +166,9 @@ public final class LiveSettings {
             try {
                 listener.accept(options);
             } catch (RuntimeException failure) {
-                LOG.error("cannot apply a change of the configuration", failure);
+                // No field, so that commands without a log need not start the logging.
+                LoggerFactory.getLogger(LiveSettings.class)
+                        .error("cannot apply a change of the configuration", failure);
             }
         }
     }
