@@ -6,8 +6,10 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Retries calls of the cluster that may run twice. If a member dies or data moves during a call, Hazelcast may not know
@@ -48,9 +50,20 @@ final class ClusterRetry {
     /** Runs a call once. The future also fails if the call throws, for example because the member has stopped. */
     static <T> Future<T> once(Context context, Supplier<CompletionStage<T>> call) {
         try {
-            return Future.fromCompletionStage(call.get(), context);
+            // Otherwise Hazelcast wakes a thread of the common pool, only to hand the result to the context.
+            CompletableFuture<T> result = new CompletableFuture<>();
+            var _ = call.get().whenCompleteAsync((value, failure) -> complete(result, value, failure), Runnable::run);
+            return Future.fromCompletionStage(result, context);
         } catch (RuntimeException thrown) {
             return Future.failedFuture(thrown);
+        }
+    }
+
+    private static <T> void complete(CompletableFuture<T> result, T value, @Nullable Throwable failure) {
+        if (failure == null) {
+            result.complete(value);
+        } else {
+            result.completeExceptionally(failure);
         }
     }
 }

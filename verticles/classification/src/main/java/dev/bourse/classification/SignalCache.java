@@ -12,9 +12,10 @@ import dev.bourse.shared.telemetry.Counter;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /**
  * Writes a partition's signals for the cache: the newest one of each instrument, and each signal once as a message.
@@ -27,7 +28,9 @@ final class SignalCache implements CacheSource {
     private final Node node;
     private final int partition;
     private final Counter dropped;
-    private final Map<Integer, Numbered> newest = new HashMap<>();
+    /** In the order of their batches, so that changes are found without a search. */
+    private final SequencedMap<Integer, Numbered> newest = new LinkedHashMap<>();
+
     private final ArrayDeque<Numbered> messages = new ArrayDeque<>();
     /** The last batch of earlier owners. */
     private final long earlier;
@@ -37,7 +40,6 @@ final class SignalCache implements CacheSource {
     private long removals;
     private boolean upToDate;
 
-    /** A signal with the number of its batch. */
     private record Numbered(long batch, Signal signal) {}
 
     /** @param earlier the last batch that earlier owners have published */
@@ -56,7 +58,9 @@ final class SignalCache implements CacheSource {
         for (SignalBatch earlierBatch : batches.reversed()) {
             for (Signal signal : earlierBatch.signals().reversed()) {
                 Numbered numbered = new Numbered(earlierBatch.header().sequence(), signal);
-                newest.putIfAbsent(signal.instrument(), numbered);
+                if (!newest.containsKey(signal.instrument())) {
+                    newest.putFirst(signal.instrument(), numbered);
+                }
                 if (messages.size() < MAX_MESSAGES) {
                     messages.addFirst(numbered);
                 }
@@ -70,7 +74,7 @@ final class SignalCache implements CacheSource {
         batch = signals.header().sequence();
         for (Signal signal : signals.signals()) {
             Numbered numbered = new Numbered(batch, signal);
-            newest.put(signal.instrument(), numbered);
+            newest.putLast(signal.instrument(), numbered);
             if (messages.size() == MAX_MESSAGES) {
                 messages.remove();
                 dropped.increment();
@@ -102,19 +106,18 @@ final class SignalCache implements CacheSource {
 
     @Override
     public int countChangedAfter(long after) {
-        return (int) newest.values().stream()
-                .filter(signal -> signal.batch() > after)
-                .count();
+        return (int) changedAfter(after).count();
+    }
+
+    private Stream<Signal> changedAfter(long after) {
+        return newest.reversed().values().stream()
+                .takeWhile(signal -> signal.batch() > after)
+                .map(Numbered::signal);
     }
 
     @Override
     public void write(long after, CacheUpdate update) {
-        for (Numbered changed : newest.values()) {
-            if (changed.batch() > after) {
-                Signal signal = changed.signal();
-                update.put(signal.symbol(), fields(signal), "");
-            }
-        }
+        changedAfter(after).forEach(signal -> update.put(signal.symbol(), fields(signal), ""));
         if (after == BEGINNING) {
             // Their newest signals can be older than those of this owner.
             for (Instrument instrument : universe.instruments()) {
