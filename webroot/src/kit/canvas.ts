@@ -32,7 +32,12 @@ export class Surface {
     palette.watch(this.invalidate, until);
   }
 
-  private paint(): void {
+  /** Returns a function that draws over the picture in a coming animation frame. */
+  retouch(draw: Draw): () => void {
+    return inTurn(() => this.paint(draw));
+  }
+
+  private paint(retouch?: Draw): void {
     const { canvas, width, height } = this;
     const context = canvas.getContext('2d');
     if (context === null || width === 0 || height === 0) {
@@ -42,10 +47,15 @@ export class Surface {
     if (canvas.width !== columns || canvas.height !== rows) {
       canvas.width = columns;
       canvas.height = rows;
+      retouch = undefined;
     }
-    context.reset();
+    if (retouch === undefined) {
+      context.reset();
+    }
+    context.save();
     context.scale(devicePixelRatio, devicePixelRatio);
     context.font = palette.value.font;
-    this.draw(context, width, height, palette.value);
+    (retouch ?? this.draw)(context, width, height, palette.value);
+    context.restore();
   }
 }

@@ -18,6 +18,8 @@ import { tileAt, type Tile } from './treemap.ts';
 import './sectors.css';
 
 const COLOUR_EVERY = 1_000;
+/** Drawing all tiles takes half of a frame, so they get their colours in parts. */
+const PARTS = 4;
 const ARRANGE_EVERY = 30_000;
 const AREAS = ['Turnover', 'Equal'] as const;
 const HINT = 'Colour shows the change since the open.';
@@ -39,24 +41,43 @@ export function mount(panel: Panel): void {
   let arranged = { shape: '', at: 0 };
   let pointed: Tile<Stock> | undefined;
 
-  function draw(context: CanvasRenderingContext2D, width: number, height: number, colours: Palette): void {
-    const shape = [width, height, area.value, stocks.size > 0, companies.value.size].join();
+  const parts = Array.from({ length: PARTS }, (_, part) =>
+    surface.retouch((context, _width, _height, colours) =>
+      drawTiles(
+        context,
+        map.tiles.filter((_, place) => place % PARTS === part),
+        colours,
+      ),
+    ),
+  );
+  const shape = (): string => [surface.width, surface.height, area.value, stocks.size > 0, companies.value.size].join();
+
+  function needsArranging(): boolean {
     const isDue = feed.time - arranged.at > ARRANGE_EVERY || stocks.size > 1.1 * map.tiles.length;
-    if (shape !== arranged.shape || (isDue && !isHeld.value)) {
+    return shape() !== arranged.shape || (isDue && !isHeld.value);
+  }
+
+  function draw(context: CanvasRenderingContext2D, width: number, height: number, colours: Palette): void {
+    if (needsArranging()) {
       const weighed = [...stocks.values()].map((stock) => (area.value === 'Equal' ? { ...stock, weight: 1 } : stock));
       textWidths.clear();
       map = arrange(weighed, width, height);
       full.set(fullChange(weighed));
-      arranged = { shape, at: feed.time };
+      arranged = { shape: shape(), at: feed.time };
     }
     context.textBaseline = 'middle';
     context.fillStyle = colours.quiet;
     map.titles.forEach(
       ({ item, x, y, width: room }) => fits(context, item, room) && context.fillText(item, x + 3, y + 10),
     );
+    drawTiles(context, map.tiles, colours);
+  }
+
+  function drawTiles(context: CanvasRenderingContext2D, tiles: readonly Tile<Stock>[], colours: Palette): void {
+    context.textBaseline = 'middle';
     context.textAlign = 'center';
     context.font = `500 10px ${colours.fontFamily}`;
-    for (const tile of map.tiles) {
+    for (const tile of tiles) {
       const isMarked = tile === pointed || tile.item.symbol === panel.symbol.value;
       drawTile(context, tile, stocks.get(tile.item.symbol) ?? tile.item, { isMarked, full: full.value }, colours);
     }
@@ -73,7 +94,7 @@ export function mount(panel: Panel): void {
   function take(market: MarketWindow): void {
     stocks = new Map(stocksOf(market).map((stock) => [stock.symbol, stock]));
     panel.status(stocks.size > 0 ? 'ready' : 'empty');
-    surface.invalidate();
+    (needsArranging() ? [surface.invalidate] : parts).forEach((plan) => plan());
   }
 
   const choose = (tile: Tile<Stock> | undefined): void => tile && panel.select(tile.item.symbol);
@@ -150,6 +171,7 @@ function drawTile(
     change > 0 ? colours.up : change < 0 ? colours.down : colours.quiet,
     0.1 + 0.45 * strength,
   );
+  context.clearRect(left, top, box[2] + 1, box[3] + 1);
   context.fillRect(...box);
   context.fillStyle = context.strokeStyle = colours.text;
   if (isMarked) {

@@ -44,11 +44,11 @@ export class MarketRow implements RowView {
   bind(index: number): void {
     const { ranking, chosen, cursor, widths } = this.list;
     const symbol = ranking?.symbolAt(index) ?? '';
-    if (widths !== this.widths) {
-      this.widths = widths;
+    if (widths !== this.widths && COLUMN_IDS.some((id) => id in widths !== id in this.widths)) {
       this.symbol = undefined;
       this.element.replaceChildren(...COLUMN_IDS.filter((id) => id in widths).map((id) => this.cells[id].element));
     }
+    this.widths = widths;
     const place = ranking?.values.placeOf(symbol) ?? -1;
     const hasValues = ranking !== undefined && (ranking.values.columns.version[place] ?? 0) > 0;
     if (symbol !== this.symbol) {
