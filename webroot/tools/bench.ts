@@ -14,6 +14,7 @@ const MARKET = [
 ];
 const LAYOUTS = ['Watch', 'Order flow', 'Trade'];
 const SETTLE_FOR = 3_000;
+const PIXELS_PER_SECOND = 60 * 24;
 
 const { values } = parseArgs({
   options: { seconds: { type: 'string', default: '20' }, minutes: { type: 'string', default: '1' } },
@@ -37,16 +38,14 @@ await withBourse(MARKET, async ({ browser, url }) => {
   console.log(`${await page.getByTestId('count').innerText()}; ${summary}\n`);
 
   console.log('Main thread in ms by the clock, and on the processor in brackets:\n');
-  console.log('| layout | frame p50 | frame p99 | longest task | busy | updates/s |\n|---|---|---|---|---|---|');
+  console.log(
+    '| layout | frame p50 | frame p99 | longest task | busy | updates/s | trades/s |\n|---|---|---|---|---|---|---|',
+  );
   for (const name of LAYOUTS) {
     await page.getByRole('radio', { name, exact: true }).click();
     await measure(browser, page, name);
   }
-  const scrolling = await page
-    .getByRole('grid', { name: 'Watchlist' })
-    .evaluate((grid) => window.setInterval(() => grid.scrollBy(0, 24), 16));
-  await measure(browser, page, 'Trade, scrolling 60 rows/s');
-  await page.evaluate((timer) => clearInterval(timer), scrolling);
+  await Promise.all([turnWheel(page), measure(browser, page, 'Trade, scrolling 60 rows/s')]);
   await watchMemory(page);
 });
 
@@ -58,6 +57,19 @@ function firstVisit(): string {
   const kilobytes = files.reduce((sum, file) => sum + file.encodedBodySize, 0) / 1_000;
   const [paint] = performance.getEntriesByName('first-contentful-paint');
   return `First paint after ${paint?.startTime.toFixed(0)} ms, all panels after ${performance.now().toFixed(0)} ms, ${kilobytes.toFixed(0)} kB in ${files.length} files`;
+}
+
+/** Scrolls the watchlist with the mouse wheel, for longer than a measurement. */
+async function turnWheel(page: Page): Promise<void> {
+  const { x = 0, y = 0 } = (await page.getByRole('grid', { name: 'Watchlist' }).boundingBox()) ?? {};
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Input.synthesizeScrollGesture', {
+    x: x + 100,
+    y: y + 100,
+    yDistance: -PIXELS_PER_SECOND * (SETTLE_FOR / 1_000 + seconds + 1),
+    speed: PIXELS_PER_SECOND,
+    gestureSourceType: 'mouse',
+  });
 }
 
 async function measure(browser: Browser, page: Page, name: string): Promise<void> {
@@ -72,19 +84,28 @@ async function measure(browser: Browser, page: Page, name: string): Promise<void
   const times = (['p50', 'p99', 'longestTask'] as const).map(
     (key) => `${clock[key].toFixed(1)} (${processor[key].toFixed(1)})`,
   );
-  console.log(`| ${name} | ${times.join(' | ')} | ${(100 * processor.busy).toFixed(0)} % | ${updates.toFixed(1)} |`);
+  console.log(
+    `| ${name} | ${times.join(' | ')} | ${(100 * processor.busy).toFixed(0)} % | ${updates.toFixed(1)} | ${await trades(page)} |`,
+  );
+}
+
+/** The trades of the last second, as the header shows them. */
+async function trades(page: Page): Promise<string | undefined> {
+  return /Trades\/s\s*([\d,.]+K?)/.exec(await page.getByTestId('summary').innerText())?.[1];
 }
 
 /** Prints the memory after a full collection, and the long tasks between two collections. */
 async function watchMemory(page: Page): Promise<void> {
   const devtools = await page.context().newCDPSession(page);
-  console.log('\n| minute | heap, MB | nodes | listeners | tasks over 50 ms |\n|---|---|---|---|---|');
+  console.log('\n| minute | heap, MB | nodes | listeners | tasks over 50 ms | trades/s |\n|---|---|---|---|---|---|');
   for (let minute = 0; minute <= minutes; minute++) {
     const longTasks = minute === 0 ? '' : await page.evaluate(countLongTasks, 60_000);
     await devtools.send('HeapProfiler.collectGarbage');
     const { usedSize } = await devtools.send('Runtime.getHeapUsage');
     const { nodes, jsEventListeners } = await devtools.send('Memory.getDOMCounters');
-    console.log(`| ${minute} | ${(usedSize / 1e6).toFixed(1)} | ${nodes} | ${jsEventListeners} | ${longTasks} |`);
+    console.log(
+      `| ${minute} | ${(usedSize / 1e6).toFixed(1)} | ${nodes} | ${jsEventListeners} | ${longTasks} | ${await trades(page)} |`,
+    );
   }
 }
 

@@ -1,14 +1,16 @@
 import { spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { setPriority, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Browser, Page } from 'playwright-core';
 import { launchChromium } from '../test/browser/harness/chromium.ts';
 
-const GROUPS = ['management', 'web', 'gateway', 'marketdata', 'analytics', 'history', 'reporting'];
+const GROUPS = ['management', 'web', 'gateway', 'fix', 'marketdata', 'analytics', 'history', 'reporting'];
+const LOW_PRIORITY = 15;
 const PASSWORD_FILE = '.bourse/gateway/operator-password';
 
 export interface Session {
@@ -37,6 +39,16 @@ export async function untilLoaded(page: Page): Promise<void> {
   await page.locator('[data-panel][data-status=loading]').first().waitFor({ state: 'detached' });
 }
 
+/** A user's browser does not wait for the server's processor. Linux also has a priority for a whole session. */
+async function yieldToBrowser(pid: number | undefined): Promise<void> {
+  if (pid !== undefined) {
+    setPriority(pid, LOW_PRIORITY);
+    if (existsSync(`/proc/${pid}/autogroup`)) {
+      await writeFile(`/proc/${pid}/autogroup`, String(LOW_PRIORITY));
+    }
+  }
+}
+
 async function withProcess(
   browser: Browser,
   settings: readonly string[],
@@ -47,10 +59,12 @@ async function withProcess(
   // A supervised process ends with its standard input, so it cannot outlive this one.
   const bourse = spawn(resolve('../bourse'), ['run', '--node.supervised=true', ...ports, ...settings], {
     cwd: folder,
+    detached: true,
     stdio: ['pipe', 'pipe', 'inherit'],
   });
   const ended = once(bourse, 'exit');
   try {
+    await yieldToBrowser(bourse.pid);
     const url = await new Promise<string>((found, failed) => {
       createInterface(bourse.stdout).on('line', (line) => line.match(/http:\/\/[\w.]+:\d+/)?.forEach(found));
       bourse.on('exit', (code) => failed(new Error(`Bourse ended with code ${code}`)));
