@@ -147,6 +147,23 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <!-- './bourse test' calls this beside the tests of the other modules, and skips theirs in that call. -->
+          <execution>
+            <id>checks</id>
+            <phase>none</phase>
+            <configuration><skip>false</skip></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <profile>
       <id>coverage</id>

@@ -69,6 +69,7 @@
                 <!-- The run is short, so the second compiler of the JVM does less. -->
                 <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-J-Xms1500m</arg>
+                <arg>-J-XX:+UseTransparentHugePages</arg>
                 <arg>-J-XX:Tier4InvocationThreshold=15000</arg>
                 <arg>-J-XX:MaxInlineLevel=6</arg>
                 <arg>-J-XX:FreqInlineSize=100</arg>

@@ -21,12 +21,14 @@ public final class JavaCommand {
             "--sun-misc-unsafe-memory-access=allow");
 
     /**
-     * Makes a JVM of a test start with less processor time: one compiler, a simple collector, and no second check of
-     * classes and of the XML schema. Never for production.
+     * Makes a JVM of a test start with less processor time: one compiler, a simple collector, few page faults, and no
+     * second check of classes and of the XML schema. Never for production.
      */
     public static final List<String> QUICK_START = List.of(
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
+            "-Xmn32m",
+            "-XX:+UseTransparentHugePages",
             "-XX:MetaspaceSize=200m",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-BytecodeVerificationRemote",
