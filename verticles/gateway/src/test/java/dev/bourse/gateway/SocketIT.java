@@ -118,7 +118,9 @@ class SocketIT {
             assertThat(client.closed.get(60, TimeUnit.SECONDS)).startsWith("4001");
         }
         try (SocketClient forger = new SocketClient(gateway)) {
-            forger.send("{\"type\":\"login\",\"token\":\"" + ann.substring(0, ann.length() - 2) + "AA\"}");
+            // The last characters of a signature have few values, so a forgery of only those can be right.
+            forger.send(
+                    "{\"type\":\"login\",\"token\":\"" + ann.substring(0, ann.length() - 20) + "A".repeat(20) + "\"}");
             assertThat(forger.next().getJsonObject("problem").getString("code")).isEqualTo("invalid-token");
         }
     }
