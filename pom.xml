@@ -12,6 +12,7 @@
 
   <modules>
     <module>build/style</module>
+    <module>build/jars</module>
     <module>launcher</module>
     <module>shared</module>
     <module>servers</module>
@@ -100,7 +101,6 @@
     <compiler-plugin.version>3.15.0</compiler-plugin.version>
     <surefire.version>3.5.6</surefire.version>
     <jar-plugin.version>3.5.0</jar-plugin.version>
-    <shade-plugin.version>3.6.2</shade-plugin.version>
     <exec-plugin.version>3.6.4</exec-plugin.version>
     <resources-plugin.version>3.4.0</resources-plugin.version>
     <jacoco.version>0.8.15</jacoco.version>
@@ -112,7 +112,7 @@
     <!-- JVMs for the tests of a module. Modules that others wait for have more. -->
     <forkCount>1</forkCount>
     <jacoco.line></jacoco.line>
-    <!-- The class that a module's jar runs. -->
+    <!-- The class that a module's jar runs. Below verticles, build/jars makes a fat jar of such a module. -->
     <main.class></main.class>
   </properties>
 
@@ -161,6 +161,7 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-chaos-venues</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-style</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-jars</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>${hazelcast.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
@@ -231,51 +232,6 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
-        </plugin>
-        <!-- A module makes itself a fat jar by naming this plugin and setting main.class. -->
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-shade-plugin</artifactId>
-          <version>${shade-plugin.version}</version>
-          <executions>
-            <execution>
-              <id>fat-jar</id>
-              <phase>package</phase>
-              <goals><goal>shade</goal></goals>
-              <configuration>
-                <shadedArtifactAttached>true</shadedArtifactAttached>
-                <shadedClassifierName>fat</shadedClassifierName>
-                <createDependencyReducedPom>false</createDependencyReducedPom>
-                <filters>
-                  <filter>
-                    <artifact>*:*</artifact>
-                    <excludes>
-                      <exclude>META-INF/*.SF</exclude>
-                      <exclude>META-INF/*.DSA</exclude>
-                      <exclude>META-INF/*.RSA</exclude>
-                      <exclude>META-INF/INDEX.LIST</exclude>
-                      <!-- 210 MB of libraries for other systems than Linux. -->
-                      <exclude>ai/onnxruntime/native/osx-*/**</exclude>
-                      <exclude>*.so_macos_*</exclude>
-                      <exclude>**/*.dll</exclude>
-                      <exclude>*.so_windows_*</exclude>
-                      <exclude>module-info.class</exclude>
-                      <exclude>META-INF/versions/*/module-info.class</exclude>
-                    </excludes>
-                  </filter>
-                </filters>
-                <transformers>
-                  <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                  <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                    <manifestEntries>
-                      <Class-Path/>
-                      <Multi-Release>true</Multi-Release>
-                    </manifestEntries>
-                  </transformer>
-                </transformers>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
       </plugins>
     </pluginManagement>

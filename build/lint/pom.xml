@@ -20,6 +20,7 @@
 
   <dependencies>
     <dependency><groupId>dev.bourse</groupId><artifactId>bourse-style</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.bourse</groupId><artifactId>bourse-jars</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.bourse</groupId><artifactId>bourse-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.bourse</groupId><artifactId>bourse-onnx</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.bourse</groupId><artifactId>bourse-client</artifactId><scope>test</scope></dependency>

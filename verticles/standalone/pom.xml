@@ -88,13 +88,39 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- Only for the order of the build. -->
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-jars</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-shade-plugin</artifactId>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <!-- All groups are built now. -->
+          <execution>
+            <id>fat-jars</id>
+            <phase>package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <argument>${project.basedir}/../../build/jars/target/bourse-jars-${project.version}.jar</argument>
+                <argument>dev.bourse.jars.FatJarsApplication</argument>
+                <argument>${project.basedir}/..</argument>
+                <argument>${project.version}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
