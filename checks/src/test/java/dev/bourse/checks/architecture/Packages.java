@@ -15,6 +15,7 @@ final class Packages {
             "chaos..",
             "launcher",
             "style",
+            "jars",
             "standalone..",
             "exchange",
             "exchange.access",
