@@ -64,7 +64,7 @@ async function withProcess(
   });
   const ended = once(bourse, 'exit');
   try {
-    await yieldToBrowser(bourse.pid);
+    await yieldToBrowser(bourse.pid).catch((error) => console.warn(`Bourse keeps its priority: ${error}`));
     const url = await new Promise<string>((found, failed) => {
       createInterface(bourse.stdout).on('line', (line) => line.match(/http:\/\/[\w.]+:\d+/)?.forEach(found));
       bourse.on('exit', (code) => failed(new Error(`Bourse ended with code ${code}`)));

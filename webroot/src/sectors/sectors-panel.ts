@@ -165,8 +165,10 @@ function drawTile(
   colours: Palette,
 ): void {
   const strength = Math.min(1, Math.abs(change) / full);
-  const [left, top] = [Math.round(x), Math.round(y)];
-  const box = [left, top, Math.round(x + width) - left - 1, Math.round(y + height) - top - 1] as const;
+  // Only whole pixels of the screen can be cleared.
+  const snap = (place: number): number => Math.round(place * devicePixelRatio) / devicePixelRatio;
+  const [left, top] = [snap(x), snap(y)];
+  const box = [left, top, snap(x + width) - left - 1, snap(y + height) - top - 1] as const;
   context.fillStyle = translucent(
     change > 0 ? colours.up : change < 0 ? colours.down : colours.quiet,
     0.1 + 0.45 * strength,
