@@ -71,6 +71,7 @@
                 <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-J-Xms1500m</arg>
                 <arg>-J-XX:+UseTransparentHugePages</arg>
+                <arg>-J-Xlog:pagesize=off</arg>
                 <arg>-J-XX:Tier4InvocationThreshold=15000</arg>
                 <arg>-J-XX:MaxInlineLevel=6</arg>
                 <arg>-J-XX:FreqInlineSize=100</arg>
@@ -80,7 +81,7 @@
                 <arg>--should-stop=ifNoError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Werror</arg>
-                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:StringSplitter:OFF -Xep:NonApiType:OFF -Xep:ByteBufferBackingArray:OFF -Xep:MissingOverride:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:EnumOrdinal:OFF -Xep:ThreadPriorityCheck:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:InlineMeSuggester:OFF -Xep:MissingSummary:OFF -Xep:AnnotateFormatMethod:OFF -Xep:TypeParameterUnusedInFormals:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</arg>
+                <arg>-Xplugin:ErrorProne @${project.basedir}/error-prone.flags</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

@@ -45,7 +45,7 @@
             <configuration>
               <skip>${style.skip}</skip>
               <executable>${java.home}/bin/java</executable>
-              <commandlineArgs>${jvm.opens} -XX:+UseSerialGC -XX:Tier4InvocationThreshold=15000 -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800 -Xms1g -Xmx1g -Xmn600m -XX:+UseTransparentHugePages -classpath %classpath dev.bourse.style.StyleApplication ${style} "${project.basedir}/../.."</commandlineArgs>
+              <commandlineArgs>${jvm.opens} -XX:+UseSerialGC -XX:Tier4InvocationThreshold=15000 -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800 -Xms1g -Xmx1g -Xmn600m -XX:+UseTransparentHugePages -Xlog:pagesize=off -classpath %classpath dev.bourse.style.StyleApplication ${style} "${project.basedir}/../.."</commandlineArgs>
             </configuration>
           </execution>
         </executions>

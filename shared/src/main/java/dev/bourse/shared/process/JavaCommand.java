@@ -29,6 +29,7 @@ public final class JavaCommand {
             "-XX:+UseSerialGC",
             "-Xmn32m",
             "-XX:+UseTransparentHugePages",
+            "-Xlog:pagesize=off", // Without huge pages, the JVM would warn on the standard output.
             "-XX:MetaspaceSize=200m",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-BytecodeVerificationRemote",
