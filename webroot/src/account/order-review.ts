@@ -42,10 +42,14 @@ export function warningsOf(order: NewOrder, market: string | undefined, run?: Dr
   };
   const waits = order.orderType === 'stop' || order.orderType === 'stop-limit';
   const isReached = stop !== undefined && last !== undefined && compare(stop, last) !== worse;
+  const isBehind = waits && price !== undefined && stop !== undefined && compare(stop, price) === worse;
   return [
     waits
       ? far('The limit', price, 'stop price', stop)
       : far(price ? 'The limit' : 'The expected price', price ?? numberOf(run?.averagePrice), 'market price', last),
+    isBehind
+      ? `The limit is ${worse > 0 ? 'below' : 'above'} the stop price, so the order may not trade when it is triggered.`
+      : '',
     isReached ? `The market price of ${shown(last)} has already reached the stop price.` : '',
     exitWarning(order, run),
     run === undefined || isZero(run.cancelledQuantity)

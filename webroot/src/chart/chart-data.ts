@@ -9,6 +9,8 @@ export const PAGE = 500;
 export const MOST_BARS = 10_000;
 /** Bars that fill a chart. */
 const SCREEN = 200;
+/** Milliseconds for which the newest bars wait for the older ones. */
+const PATIENCE = 1_000;
 
 type CandleNumber = 'open' | 'high' | 'low' | 'close' | 'volume' | 'buyVolume' | 'sellVolume' | 'vwap';
 
@@ -35,15 +37,16 @@ export class ChartData {
 
   private series = new BarSeries();
   private mayLoad = false;
+  private isLate = false;
 
   constructor(
     private readonly source: CandleSource,
     private readonly changed: (change: BarChange) => void,
   ) {}
 
-  /** A few bars are held back until the older ones are known, so that the chart does not jump. */
+  /** A few bars are held back until the older ones are known or late, so that the chart does not jump. */
   get bars(): readonly BarTuple[] {
-    return this.isLoaded || this.series.length >= SCREEN ? this.series.all() : [];
+    return this.isLoaded || this.isLate || this.series.length >= SCREEN ? this.series.all() : [];
   }
 
   apply(part: ChartPart): void {
@@ -69,7 +72,9 @@ export class ChartData {
     this.mayLoad = false;
     const oldest = series.at(0);
     const page = { limit: PAGE, ...(oldest && { endTime: Math.round(oldest[0] * 1_000) }) };
+    const timer = this.isLoaded ? undefined : setTimeout(() => this.stopWaiting(), PATIENCE);
     const candles = await this.source(page).catch(() => undefined);
+    clearTimeout(timer);
     if (series === this.series) {
       const added = this.prepend(candles ?? []);
       this.mayLoad = candles === undefined || (added > 0 && candles.length === PAGE);
@@ -78,6 +83,11 @@ export class ChartData {
         this.changed({ kind: 'all' });
       }
     }
+  }
+
+  private stopWaiting(): void {
+    this.isLate = true;
+    this.changed({ kind: 'all' });
   }
 
   private restart(part: ChartPart, scale: Scale): void {

@@ -1,4 +1,5 @@
-import type { Order } from '../../../clients/typescript/src/bourse.ts';
+import type { Order, OrderChange } from '../../../clients/typescript/src/bourse.ts';
+import { movedStop } from '../account/moved-stop.ts';
 import { formatDecimal } from '../format/number.ts';
 import { humanise } from '../format/word.ts';
 
@@ -21,7 +22,7 @@ export interface Figure {
 }
 
 export interface OrderCommands {
-  replace(id: string, change: { price?: string; stopPrice?: string }): Promise<unknown>;
+  replace(id: string, change: OrderChange): Promise<unknown>;
   cancel(id: string): unknown;
 }
 
@@ -33,7 +34,7 @@ export function figuresOfOrder(order: Order, commands: OrderCommands): Figure[] 
     tone: order.side === 'buy' ? 'up' : 'down',
     isDashed: field === 'stopPrice',
     anchors: [{ price }],
-    move: (to) => commands.replace(order.id, { [field]: to.price }),
+    move: (to) => commands.replace(order.id, field === 'price' ? { price: to.price } : movedStop(order, to.price)),
     removal: { verb: 'Cancel', run: () => commands.cancel(order.id) },
   });
   return [

@@ -52,6 +52,12 @@ class Ladder {
     const check = new CheckLine();
     let units = '';
     panel.root.append(tools.element, grid.element, check.element);
+    // Otherwise the next Space would work the control again, and could switch one-click trading on.
+    tools.element.addEventListener('click', ({ detail, target }) => {
+      if (detail > 0 && (target as Element).closest('label, button') !== null) {
+        setTimeout(() => grid.element.focus());
+      }
+    });
     tools.ticks.watch(() => this.centre(), panel.closed);
     tools.isCumulative.watch(grid.invalidate, panel.closed);
     panel.whileVisible((until) => {
@@ -83,6 +89,16 @@ class Ladder {
       grid.step(this.carried.length > 0 ? rows : 0);
     };
     panel.hotkey({ key: 'Space', label: 'Centre', run: () => this.centre() });
+    panel.hotkey({
+      key: 'Shift+X',
+      label: 'Cancel the orders of the instrument',
+      run: () => void trading.orders.cancelAll(panel.symbol.value ?? ''),
+    });
+    panel.hotkey({
+      key: 'Shift+C',
+      label: 'Close the position',
+      run: () => void trading.orders.close(panel.symbol.value ?? ''),
+    });
     panel.hotkey({ key: 'Delete', label: 'Cancel the orders at the cursor', run: () => void this.cancel(atCursor()) });
     panel.hotkey({ key: 'Shift+ArrowUp', label: 'Move them up, until Enter', run: () => move(-1) });
     panel.hotkey({ key: 'Shift+ArrowDown', label: 'Move them down, until Enter', run: () => move(1) });

@@ -1,4 +1,5 @@
 import type { Order, OrderChange } from '../../../clients/typescript/src/bourse.ts';
+import { movedStop } from '../account/moved-stop.ts';
 import type { Scale } from '../market/instrument-market.ts';
 import { decimalText, unitsOf } from '../market/scaled.ts';
 
@@ -21,14 +22,8 @@ export function marksOf(orders: readonly Order[], scale: Scale): readonly Mark[]
   });
 }
 
-/** Returns the change that moves a mark to a price. The limit of a stop order keeps its distance. */
-export function changeOf({ order, isStop, price }: Mark, target: number, scale: Scale): OrderChange {
+/** Returns the change that moves a mark to a price. */
+export function changeOf({ order, isStop }: Mark, target: number, scale: Scale): OrderChange {
   const text = decimalText(target, scale.price);
-  if (!isStop) {
-    return { price: text };
-  }
-  if (order.price === undefined || order.orderType === 'oco') {
-    return { stopPrice: text };
-  }
-  return { stopPrice: text, price: decimalText(unitsOf(order.price, scale.price) + target - price, scale.price) };
+  return isStop ? movedStop(order, text) : { price: text };
 }

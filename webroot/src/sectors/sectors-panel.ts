@@ -181,7 +181,10 @@ function drawTile(
   }
   if (height > 14 && fits(context, symbol, width)) {
     const percent = formatPercent(change);
-    const lines = height > 28 && fits(context, percent, width) ? [symbol, percent] : [symbol];
+    const lines =
+      height > 28 && fits(context, percent.replace(/\d/g, '0').replace(/^0/, '+0'), width)
+        ? [symbol, percent]
+        : [symbol];
     lines.forEach((line, row) =>
       context.fillText(line, x + width / 2, y + height / 2 + 12 * row - 6 * (lines.length - 1)),
     );

@@ -33,6 +33,10 @@ interface Estimate {
   readonly rejection?: string;
 }
 
+/** Another layout has another ticket, which starts with this. */
+let lastDraft = EMPTY;
+session.watch(() => (lastDraft = EMPTY));
+
 export function mount(panel: Panel): void {
   new Ticket(panel).start();
 }
@@ -52,7 +56,9 @@ class Ticket {
 
   start(): void {
     const { panel } = this;
+    const earlier = lastDraft;
     session.watch(() => this.change(EMPTY), panel.closed);
+    this.change(earlier);
     panel.symbol.watch(() => this.change(forNewInstrument(this.draft)), panel.closed);
     panel.picked.on((picked) => this.take(picked), panel.closed);
     panel.whileShowing((symbol, until) => {
@@ -90,7 +96,7 @@ class Ticket {
   }
 
   private change(change: Partial<Draft>): void {
-    this.draft = { ...this.draft, ...change };
+    this.draft = lastDraft = { ...this.draft, ...change };
     this.faults = {};
     this.error = undefined;
     this.draw();
@@ -197,10 +203,9 @@ class Ticket {
           ${this.quote('Bid', this.best('buy'))}${this.quote('Last', marketPrice(this.symbol))}${this.quote('Ask', this.best('sell'))}
         </div>
         ${ticketFields({ draft, faults, instrument, available, change: (change) => this.change(change) })}
-        ${this.position()}
       </div>
       <div class="ticket-send stack padded">
-        ${this.outlook(instrument)}
+        ${this.position()} ${this.outlook(instrument)}
         <button class="button ${draft.side}" data-testid="review" aria-disabled=${this.isSending}>
           Review: ${draft.side} ${instrument.symbol}
         </button>

@@ -113,6 +113,7 @@ describe('the ladder', () => {
     await expect(cell(page, '99.95', BUYS)).toHaveText('10');
 
     await page.getByLabel('One-click').check();
+    await expect(page.getByRole('grid', { name: 'Price ladder' }), 'Space must not switch it').toBeFocused();
     await cell(page, '99.95', BUYS).dragTo(cell(page, '99.92', BUYS));
     await expect(cell(page, '99.92', BUYS)).toHaveText('10');
     await hasOrders('buy 10 99.92');

@@ -35,6 +35,20 @@ describe('the bars of a chart', () => {
     assert.deepEqual([data.bars.length, data.simulatedUntil], [2, 60_000]);
   });
 
+  it('do not wait long for older ones', ({ mock }) => {
+    mock.timers.enable({ apis: ['setTimeout'] });
+    const data = new ChartData(
+      () => new Promise(() => {}),
+      () => {},
+    );
+
+    data.apply(frame([120_000]));
+    const before = data.bars.length;
+    mock.timers.tick(1_000);
+
+    assert.deepEqual([before, data.bars.length], [0, 1]);
+  });
+
   it('are loaded page by page, again after a failure, and not beyond the oldest', async () => {
     const page = Array.from({ length: PAGE }, (_, index) => ({ ...PRICES, start: (7 + index) * 1_000 }));
     const { data, asked } = answering(page, new Error('unavailable'), []);

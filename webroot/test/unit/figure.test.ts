@@ -28,7 +28,14 @@ describe('lines on the chart', () => {
   });
 
   it('change the limit or the stop of their order', () => {
-    const order = { id: '7', side: 'sell', remainingQuantity: '5', price: '110', stopPrice: '90' } as Order;
+    const order = {
+      id: '7',
+      orderType: 'oco',
+      side: 'sell',
+      remainingQuantity: '5',
+      price: '110',
+      stopPrice: '90',
+    } as Order;
     const changes: unknown[] = [];
     const commands = { replace: async (_id: string, change: object) => changes.push(change), cancel: () => {} };
 
@@ -39,6 +46,23 @@ describe('lines on the chart', () => {
       figuresOfOrder({ ...order, triggered: true }, commands).map(({ label }) => label),
       ['Sell 5'],
     );
+  });
+
+  it('take the limit of a stop-limit order along with its stop', () => {
+    const order = {
+      id: '7',
+      orderType: 'stop-limit',
+      side: 'buy',
+      remainingQuantity: '5',
+      price: '64.18',
+      stopPrice: '64.12',
+    } as Order;
+    const changes: unknown[] = [];
+    const commands = { replace: async (_id: string, change: object) => changes.push(change), cancel: () => {} };
+
+    figuresOfOrder(order, commands)[1]?.move?.({ price: '64.62' }, 0);
+
+    assert.deepEqual(changes, [{ stopPrice: '64.62', price: '64.68' }]);
   });
 
   it('have tags that stay in the pane and do not cover each other', () => {

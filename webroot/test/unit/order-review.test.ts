@@ -42,6 +42,10 @@ describe('the review of an order', () => {
 
   it('compares the limit of a stop order with its stop, and the stop with the market', () => {
     assert.equal(warnings({ ...SELL, orderType: 'stop-limit', stopPrice: '90', price: '89' }), '');
+    assert.match(
+      warnings({ ...SELL, orderType: 'stop-limit', stopPrice: '90', price: '91' }),
+      /^The limit is above the stop/,
+    );
     assert.equal(
       warnings({ ...SELL, orderType: 'stop', stopPrice: '101' }),
       'The market price of 100.00 has already reached the stop price.',
