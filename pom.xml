@@ -111,6 +111,10 @@
     <jvm.tests>-Xmx2g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn32m -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:MetaspaceSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</jvm.tests>
     <!-- JVMs for the tests of a module. Modules that others wait for have more. -->
     <forkCount>1</forkCount>
+    <!-- The tests of chaos and checks would wait for all others. So './bourse test' runs them with a second Maven. -->
+    <last-tests.skip>false</last-tests.skip>
+    <other-tests.skip>false</other-tests.skip>
+    <skipTests>${other-tests.skip}</skipTests>
     <jacoco.line></jacoco.line>
     <!-- The class that a module's jar runs. Below verticles, build/jars makes a fat jar of such a module. -->
     <main.class></main.class>

@@ -15,6 +15,7 @@
 
   <properties>
     <main.class>dev.bourse.chaos.ChaosCommand</main.class>
+    <skipTests>${last-tests.skip}</skipTests>
   </properties>
 
   <dependencies>

@@ -13,6 +13,10 @@
   <artifactId>bourse-checks</artifactId>
   <name>Bourse checks</name>
 
+  <properties>
+    <skipTests>${last-tests.skip}</skipTests>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -150,23 +154,6 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <!-- './bourse test' calls this beside the tests of the other modules, and skips theirs in that call. -->
-          <execution>
-            <id>checks</id>
-            <phase>none</phase>
-            <configuration><skip>false</skip></configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 
   <profiles>
     <profile>

@@ -19,6 +19,8 @@
     <way.up>../../../../../../../../../../../..</way.up>
     <class-path.prefix>${way.up}</class-path.prefix>
     <forkCount>2</forkCount>
+    <!-- In this order, both JVMs end at about the same time. -->
+    <failsafe.runOrder>alphabetical</failsafe.runOrder>
   </properties>
 
   <dependencies>
