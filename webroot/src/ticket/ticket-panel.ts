@@ -205,7 +205,7 @@ class Ticket {
         ${ticketFields({ draft, faults, instrument, available, change: (change) => this.change(change) })}
       </div>
       <div class="ticket-send stack padded">
-        ${this.position()} ${this.outlook(instrument)}
+        ${this.outlook(instrument)} ${this.position()}
         <button class="button ${draft.side}" data-testid="review" aria-disabled=${this.isSending}>
           Review: ${draft.side} ${instrument.symbol}
         </button>
