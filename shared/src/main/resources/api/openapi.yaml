@@ -4,7 +4,7 @@ info:
   version: 1.0.0
   summary: Trading, market data and analysis
   description: >-
-    All calls except management have one address. Prices, quantities and amounts are decimal numbers. Requests can send them as text or as JSON
+    All calls except those of management and vendors have one address. Prices, quantities and amounts are decimal numbers. Requests can send them as text or as JSON
     numbers, and responses have text. Instruments are identified by their symbols. Ids are text. Times are microseconds since 1970 UTC. Every
     change at the exchange has a number, its sequence. A field without a value is missing in a response. To log in, call POST /v1/session and send
     the access token in the header Authorization: Bearer. Programs can sign their requests with an API key. Errors are problem details (RFC 9457)
@@ -2003,19 +2003,7 @@ paths:
           description: Maximum number of instruments
           schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
       responses:
-        '200':
-          description: A page of instruments, and the number of all that match
-          content:
-            application/json:
-              schema:
-                type: object
-                required: [total, instruments]
-                additionalProperties: false
-                properties:
-                  total: {type: integer, minimum: 0, description: Number of all instruments that match}
-                  instruments:
-                    type: array
-                    items: {$ref: '#/components/schemas/Instrument'}
+        '200': {$ref: '#/components/responses/InstrumentPage'}
         '400': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /v1/marketdata/orderBook/L1:
@@ -2909,6 +2897,46 @@ paths:
                   sequence: {type: integer, description: Sequence of the last change that the report includes}
                   time: {type: integer, description: 'Time of that change, microseconds since 1970 UTC'}
         default: {$ref: '#/components/responses/Refused'}
+  /v1/ticks:
+    x-group: data
+    servers: [{url: "http://localhost:9402", description: The port for vendors of a process with data.feed=http}]
+    post:
+      operationId: postTicks
+      summary: Send ticks to the analysis
+      description: >-
+        For vendors. The header Bourse-Vendor has the name of the vendor, and Authorization has Bearer and its token from data.http.tokens.
+        A wrong line does not affect the others. docs/protocol/http-feed.md has the fields of each kind of tick.
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/x-ndjson:
+            schema: {type: string, description: A JSON object for each tick on a line of its own}
+      responses:
+        '200':
+          description: The accepted ticks are in the replay log and its copy
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [lines, accepted, repeated, rejected, lastSequence, late, faults]
+                properties:
+                  lines: {type: integer, description: Lines that were read}
+                  accepted: {type: integer}
+                  repeated: {type: integer, description: Ticks whose sequence had arrived before}
+                  rejected: {type: integer}
+                  lastSequence: {type: integer, description: Last sequence of the vendor}
+                  late: {type: array, items: {type: integer}, description: Lines of trades that are too late for their bars}
+                  faults:
+                    type: array
+                    items:
+                      type: object
+                      required: [line, reason]
+                      properties:
+                        line: {type: integer}
+                        reason: {type: string}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/cluster:
     x-group: management
     servers: [{url: "http://localhost:9080", description: The management port of each process}]
@@ -2940,14 +2968,14 @@ paths:
           description: Maximum number of instruments
           schema: {type: integer, minimum: 0, maximum: 10000, default: 100}
       responses:
-        '200': {$ref: '#/components/responses/Document'}
+        '200': {$ref: '#/components/responses/InstrumentPage'}
         '400': {$ref: '#/components/responses/Refused'}
     post:
       operationId: addClusterInstrument
       summary: Add an instrument to the analysis
       description: >-
-        The header Authorization must have Bearer and the token of the setting management.token. Smallest units are those of the last decimal:
-        with priceDecimals=2, a tickSize of 1 is 0.01. The response has the instrument with its new id.
+        The header Authorization must have Bearer and the token of the setting management.token. Prices and quantities get the decimals of
+        their steps.
       security: []
       requestBody:
         required: true
@@ -2959,13 +2987,15 @@ paths:
               required: [symbol]
               properties:
                 symbol: {type: string, description: '1 to 64 printable ASCII characters except comma and double quote and backslash'}
-                priceDecimals: {type: integer, minimum: 0, maximum: 9, default: 2, description: 'Decimals of prices, such as 2 for cents'}
-                sizeDecimals: {type: integer, minimum: 0, maximum: 9, default: 0, description: Decimals of quantities}
-                tickSize: {type: integer, minimum: 1, maximum: 10000000000000, default: 1, description: Price step in smallest units}
-                lotSize: {type: integer, minimum: 1, maximum: 10000000000000, default: 1, description: Quantity step in smallest units}
-                referencePrice: {type: integer, minimum: 0, maximum: 10000000000000, default: 0, description: Recent price in smallest units}
+                tickSize: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: step of prices. Default: 0.01'}
+                lotSize: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: step of quantities. Default: 1'}
+                referencePrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: a recent price'}
       responses:
-        '201': {$ref: '#/components/responses/Document'}
+        '201':
+          description: The new instrument
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Instrument'}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '403': {$ref: '#/components/responses/Refused'}
@@ -2976,7 +3006,7 @@ paths:
     delete:
       operationId: removeClusterInstrument
       summary: Remove an instrument from the analysis
-      description: The header Authorization must have Bearer and the token of the setting management.token. The id of the instrument is never reused.
+      description: The header Authorization must have Bearer and the token of the setting management.token.
       security: []
       parameters:
         - name: symbol
@@ -3074,6 +3104,19 @@ components:
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Book'}
+    InstrumentPage:
+      description: A page of instruments, and the number of all that match
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [total, instruments]
+            additionalProperties: false
+            properties:
+              total: {type: integer, minimum: 0, description: Number of all instruments that match}
+              instruments:
+                type: array
+                items: {$ref: '#/components/schemas/Instrument'}
     Document:
       description: A JSON object. The description of the call has its content
       content:

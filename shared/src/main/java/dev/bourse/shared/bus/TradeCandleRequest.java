@@ -1,6 +1,6 @@
 package dev.bourse.shared.bus;
 
-import dev.bourse.shared.calendar.Period;
+import dev.bourse.shared.bar.Period;
 import io.vertx.core.json.JsonObject;
 
 /**

@@ -69,7 +69,7 @@ final class CalendarFile {
                     file.set(parts[0], parts.length == 1 ? "" : parts[1]);
                 } catch (DateTimeException | IllegalArgumentException notAllowed) {
                     throw new IllegalArgumentException(
-                            "the calendar " + name + ", line " + number + ": '" + content + "' is not allowed; "
+                            "the calendar " + name + ", line " + number + ": '" + content + "' is not allowed, "
                                     + allowed(parts[0]),
                             notAllowed);
                 }

@@ -7,7 +7,6 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
-import java.time.temporal.TemporalAdjusters;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.util.ArrayList;
@@ -114,18 +113,6 @@ public final class TradingCalendar {
     /** The interval of the date that contains a moment. */
     public Interval day(Instant time) {
         return bounds(dateOf(time));
-    }
-
-    /** The week that contains a moment. It starts on Monday. */
-    public Interval week(Instant time) {
-        LocalDate monday = dateOf(time).with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY));
-        return new Interval(end(monday.minusDays(1)), end(monday.plusDays(6)));
-    }
-
-    /** The month that contains a moment. */
-    public Interval month(Instant time) {
-        LocalDate first = dateOf(time).withDayOfMonth(1);
-        return new Interval(end(first.minusDays(1)), end(first.plusMonths(1).minusDays(1)));
     }
 
     /** The trading day of a date, with its phases. */

@@ -7,6 +7,7 @@ import com.hazelcast.core.IndeterminateOperationStateException;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryRemovedListener;
+import dev.bourse.shared.bus.Retry;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -14,6 +15,7 @@ import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,8 +50,7 @@ final class VertxCluster extends HazelcastClusterManager {
     /** Interval at which each process checks its addresses, even without an event. */
     private static final long CHECK_MILLIS = 20_000;
 
-    private static final int MAX_ATTEMPTS = 4;
-    private static final long RETRY_MILLIS = 50;
+    private static final Retry RETRY = new Retry(Duration.ofMillis(50), Duration.ofMillis(100), 4);
 
     private final HazelcastInstance hazelcast;
     private final IMap<String, Object> nodes;
@@ -110,7 +111,7 @@ final class VertxCluster extends HazelcastClusterManager {
     /** Retries, because partitions may move while a process starts. */
     @Override
     public void setNodeInfo(NodeInfo node, Completable<Void> set) {
-        retry(set, MAX_ATTEMPTS, () -> true, outcome -> super.setNodeInfo(node, outcome));
+        retry(set, () -> true, outcome -> super.setNodeInfo(node, outcome));
     }
 
     /** Retries, unless the registration was removed in the meantime. */
@@ -119,7 +120,6 @@ final class VertxCluster extends HazelcastClusterManager {
         subscriptions.ownAdded(address, registration);
         retry(
                 added,
-                MAX_ATTEMPTS,
                 () -> subscriptions.isOwn(address, registration),
                 outcome -> super.addRegistration(address, registration, outcome));
     }
@@ -127,21 +127,16 @@ final class VertxCluster extends HazelcastClusterManager {
     @Override
     public void removeRegistration(String address, RegistrationInfo registration, Completable<Void> removed) {
         subscriptions.ownRemoved(address, registration);
-        retry(removed, MAX_ATTEMPTS, () -> true, outcome -> super.removeRegistration(address, registration, outcome));
+        retry(removed, () -> true, outcome -> super.removeRegistration(address, registration, outcome));
     }
 
     /** Repeats a change while it is wanted, if Hazelcast does not know whether the backups have it. */
-    private void retry(
-            Completable<Void> settled, int attemptsLeft, BooleanSupplier wanted, Consumer<Completable<Void>> change) {
-        change.accept((nothing, failure) -> {
-            if (failure instanceof IndeterminateOperationStateException && attemptsLeft > 1 && wanted.getAsBoolean()) {
-                later(RETRY_MILLIS, () -> retry(settled, attemptsLeft - 1, wanted, change));
-            } else if (failure == null) {
-                settled.succeed();
-            } else {
-                settled.fail(failure);
-            }
-        });
+    private void retry(Completable<Void> settled, BooleanSupplier wanted, Consumer<Completable<Void>> change) {
+        RETRY.call(
+                        Objects.requireNonNull(vertx),
+                        failure -> failure instanceof IndeterminateOperationStateException && wanted.getAsBoolean(),
+                        () -> Future.<Void>future(change::accept))
+                .onComplete(settled);
     }
 
     @Override

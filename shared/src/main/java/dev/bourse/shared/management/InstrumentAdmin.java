@@ -1,16 +1,18 @@
 package dev.bourse.shared.management;
 
 import dev.bourse.shared.http.ApiRequest;
+import dev.bourse.shared.http.InstrumentDocument;
 import dev.bourse.shared.http.Operations;
 import dev.bourse.shared.http.Reply;
 import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.shared.instrument.Decimals;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.InstrumentDraft;
 import dev.bourse.shared.instrument.InstrumentRegistry;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
@@ -37,14 +39,11 @@ final class InstrumentAdmin {
 
     private Future<Reply> list(ApiRequest request) {
         var all = registry.universe().instruments();
-        JsonArray page = new JsonArray();
-        all.stream()
+        List<Instrument> page = all.stream()
                 .skip(request.number("offset", 0))
                 .limit(request.number("limit", 100))
-                .map(InstrumentAdmin::json)
-                .forEach(page::add);
-        return Future.succeededFuture(
-                Reply.ok(new JsonObject().put("total", all.size()).put("instruments", page)));
+                .toList();
+        return Future.succeededFuture(Reply.ok(InstrumentDocument.page(all.size(), page)));
     }
 
     private Future<Reply> add(ApiRequest request) {
@@ -56,7 +55,7 @@ final class InstrumentAdmin {
         }
         return registry.add(draft)
                 .onSuccess(added -> LOG.info("added instrument {} with id {}", added.symbol(), added.id()))
-                .map(added -> Reply.created(json(added)))
+                .map(added -> Reply.created(InstrumentDocument.of(added)))
                 .recover(failure -> Future.failedFuture(
                         failure instanceof IllegalArgumentException
                                 ? problem(ErrorCode.INSTRUMENT_EXISTS, failure)
@@ -78,28 +77,34 @@ final class InstrumentAdmin {
         return Problem.of(code, String.valueOf(failure.getMessage())).field("symbol");
     }
 
+    /** The decimals of the steps become those of the instrument. */
     private static InstrumentDraft draft(Map<String, @Nullable Object> body) {
+        BigDecimal tick = decimal(body, "tickSize", "0.01");
+        BigDecimal lot = decimal(body, "lotSize", "1");
+        int priceDecimals = Math.clamp(tick.scale(), 0, Decimals.MAX_DECIMALS);
+        int sizeDecimals = Math.clamp(lot.scale(), 0, Decimals.MAX_DECIMALS);
         return new InstrumentDraft(
                 String.valueOf(body.get("symbol")),
-                (int) number(body, "priceDecimals", 2),
-                (int) number(body, "sizeDecimals", 0),
-                number(body, "tickSize", 1),
-                number(body, "lotSize", 1),
-                number(body, "referencePrice", 0));
+                priceDecimals,
+                sizeDecimals,
+                units("tickSize", tick, priceDecimals),
+                units("lotSize", lot, sizeDecimals),
+                units("referencePrice", decimal(body, "referencePrice", "0"), priceDecimals));
     }
 
-    private static long number(Map<String, @Nullable Object> body, String field, long fallback) {
-        return body.get(field) instanceof Number number ? number.longValue() : fallback;
+    private static BigDecimal decimal(Map<String, @Nullable Object> body, String field, String fallback) {
+        return new BigDecimal(String.valueOf(body.getOrDefault(field, fallback)));
     }
 
-    private static JsonObject json(Instrument instrument) {
-        return new JsonObject()
-                .put("id", instrument.id())
-                .put("symbol", instrument.symbol())
-                .put("priceDecimals", instrument.priceDecimals())
-                .put("sizeDecimals", instrument.sizeDecimals())
-                .put("tickSize", instrument.tickSize())
-                .put("lotSize", instrument.lotSize())
-                .put("referencePrice", instrument.referencePrice());
+    private static long units(String field, BigDecimal value, int decimals) {
+        try {
+            return value.scaleByPowerOfTen(decimals).longValueExact();
+        } catch (ArithmeticException unfit) {
+            throw Problem.of(
+                            ErrorCode.INVALID_FIELD,
+                            "%s %s is not allowed, allowed are 18 digits with %d decimals"
+                                    .formatted(field, value, decimals))
+                    .field(field);
+        }
     }
 }

@@ -3,6 +3,7 @@ package dev.bourse.shared.calendar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bourse.shared.bar.Period;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -94,7 +95,9 @@ class TradingCalendarTest {
         TradingCalendar calendar = List.of(continuous, usEquities, CalendarFile.parse("futures", EVENINGS))
                 .get(which);
         Instant time = Instant.ofEpochSecond(second);
-        for (Interval each : List.of(calendar.day(time), calendar.week(time), calendar.month(time))) {
+        assertThat(Period.DAY.interval(calendar, time)).isEqualTo(calendar.day(time));
+        for (Interval each : List.of(
+                calendar.day(time), Period.WEEK.interval(calendar, time), Period.MONTH.interval(calendar, time))) {
             assertThat(each.contains(time)).isTrue();
             assertThat(calendar.dateOf(each.end()))
                     .isEqualTo(calendar.dateOf(each.end().minusMillis(1)).plusDays(1));
@@ -105,9 +108,9 @@ class TradingCalendarTest {
     @ParameterizedTest(name = "{0}")
     @ValueSource(
             strings = {
-                "zone Mars|line 1: 'zone Mars' is not allowed; allowed is a zone such as America/New_York",
+                "zone Mars|line 1: 'zone Mars' is not allowed, allowed is a zone such as America/New_York",
                 "zone UTC\\ndays monday|the calendar x is not allowed: there is no session",
-                "zone UTC\\nsession 09:00|line 2: 'session 09:00' is not allowed; allowed is two times",
+                "zone UTC\\nsession 09:00|line 2: 'session 09:00' is not allowed, allowed is two times",
                 "zone UTC\\n"
                         + "days monday\\n"
                         + "day-end 24:00\\n"
@@ -138,8 +141,11 @@ class TradingCalendarTest {
         assertThat(futures.dateOf(sundayOpen))
                 .isEqualTo(futures.dateOf(mondayClose))
                 .isEqualTo("2025-03-10");
-        assertThat(futures.week(mondayClose).start()).isEqualTo(sundayOpen);
-        assertThat(futures.month(Instant.parse("2025-03-31T22:00:00Z")).start()).isEqualTo("2025-03-31T22:00:00Z");
+        assertThat(Period.WEEK.interval(futures, mondayClose).start()).isEqualTo(sundayOpen);
+        assertThat(Period.MONTH
+                        .interval(futures, Instant.parse("2025-03-31T22:00:00Z"))
+                        .start())
+                .isEqualTo("2025-03-31T22:00:00Z");
         assertThat(List.of(sundayOpen.minusMillis(1), sundayOpen, mondayClose.minusMillis(1), mondayClose))
                 .map(time -> futures.at(time).phase())
                 .containsExactly(DayPhase.CLOSED, DayPhase.CONTINUOUS, DayPhase.CONTINUOUS, DayPhase.CLOSED);

@@ -89,15 +89,13 @@ class ManagementServerTest {
     void instrumentsAreAddedListedAndRemoved() throws Exception {
         int port = listen(Optional.of(TOKEN));
 
-        HttpResponse<String> added =
-                send(request("POST", port, PATH, TOKEN, "{\"symbol\":\"NEW\",\"priceDecimals\":4,\"tickSize\":100}"));
+        HttpResponse<String> added = send(request(
+                "POST", port, PATH, TOKEN, "{\"symbol\":\"NEW\",\"tickSize\":\"0.0100\",\"referencePrice\":12.5}"));
         HttpResponse<String> listed = send(request("GET", port, PATH + "?limit=1", "", ""));
+        assertThat(registry.universe().instruments()).containsExactly(new Instrument(0, "NEW", 4, 0, 100, 1, 125_000));
         HttpResponse<String> removed = send(request("DELETE", port, PATH + "/NEW", TOKEN, ""));
 
-        JsonObject expected = new JsonObject("""
-            {"id": 0, "symbol": "NEW", "priceDecimals": 4, "sizeDecimals": 0, "tickSize": 100, "lotSize": 1,
-             "referencePrice": 0}\
-            """);
+        JsonObject expected = JsonObject.of("symbol", "NEW", "tickSize", "0.0100", "lotSize", "1");
         assertThat(added.statusCode()).isEqualTo(201);
         assertThat(new JsonObject(added.body())).isEqualTo(expected);
         assertThat(new JsonObject(listed.body()))
@@ -132,7 +130,9 @@ class ManagementServerTest {
         assertProblem(post(port, "{\"symbol\":\"no,commas\"}"), 400, "invalid-field", "symbol");
         assertProblem(post(port, "{}"), 400, "missing-field", "symbol");
         assertProblem(post(port, "{\"symbol\":\"A\",\"tickSize\":-1}"), 400, "invalid-field", "tickSize");
-        assertProblem(post(port, "{\"symbol\":\"A\",\"lotSize\":1.5}"), 400, "invalid-field", "lotSize");
+        assertProblem(post(port, "{\"symbol\":\"A\",\"lotSize\":1e30}"), 400, "invalid-field", "lotSize");
+        assertProblem(
+                post(port, "{\"symbol\":\"A\",\"referencePrice\":0.001}"), 400, "invalid-field", "referencePrice");
         assertProblem(post(port, "{\"symbol\":\"A\",\"colour\":\"red\"}"), 400, "unknown-field", "colour");
         assertProblem(post(port, "[1]"), 400, "malformed-body", "none");
         assertProblem(post(port, "{\"symbol\":"), 400, "malformed-body", "none");

@@ -3,9 +3,12 @@ package dev.bourse.classification;
 import dev.bourse.classification.checkpoint.ClassificationCheckpoint;
 import dev.bourse.classification.partition.RegistryClasses;
 import dev.bourse.shared.cluster.ReplayLog;
+import dev.bourse.shared.flow.Backoff;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -26,8 +29,8 @@ final class ClassificationCheckpointer {
     /** Time limit for the last checkpoint. The next owner can start without it. */
     private static final long HAND_OVER_SECONDS = 2;
 
-    private static final long RETRY_MILLIS = 200;
-
+    private final Backoff pauses =
+            new Backoff(Duration.ofMillis(200), Duration.ofSeconds(1), ThreadLocalRandom.current());
     private final CheckpointRequests requests;
     private final Consumer<ClassesConsumer> classes;
     private final BiFunction<Long, ClassificationCheckpoint, Future<Void>> store;
@@ -104,6 +107,7 @@ final class ClassificationCheckpointer {
         storing.onComplete(
                 stored -> {
                     changing = false;
+                    pauses.reset();
                     requests.stored(sequence);
                     result.complete(checkpoint.registry());
                     storeIfRequested();
@@ -113,7 +117,7 @@ final class ClassificationCheckpointer {
                         fenced.run();
                     } else {
                         LOG.warn("classification: partition {}: change of engines not stored, retrying", partition);
-                        vertx.setTimer(RETRY_MILLIS, due -> storeChange(sequence, checkpoint, result));
+                        vertx.setTimer(pauses.nextMillis(), due -> storeChange(sequence, checkpoint, result));
                     }
                 });
     }

@@ -5,16 +5,19 @@ import dev.bourse.shared.cache.RedisCache;
 import dev.bourse.shared.cluster.Node;
 import dev.bourse.shared.cluster.PartitionOwner;
 import dev.bourse.shared.config.Settings;
+import dev.bourse.shared.flow.Backoff;
 import dev.bourse.shared.instrument.InstrumentChange;
 import dev.bourse.shared.launch.Group;
 import dev.bourse.shared.telemetry.Health;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -23,7 +26,8 @@ import org.slf4j.LoggerFactory;
 /** The state group: one verticle for each partition that the process owns. */
 public final class StateGroup implements Group {
     private static final Logger LOG = LoggerFactory.getLogger(StateGroup.class);
-    private static final long RETRY_MILLIS = 1_000;
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
     @Override
     public String name() {
@@ -142,7 +146,11 @@ public final class StateGroup implements Group {
                         applied);
                 metrics.rewound();
                 return onGroupContext(end(partition))
-                        .transform(ended -> restart(partition, requester.epoch(), applied));
+                        .transform(ended -> restart(
+                                partition,
+                                requester.epoch(),
+                                applied,
+                                new Backoff(FIRST_PAUSE, LONGEST_PAUSE, ThreadLocalRandom.current())));
             }));
         }
 
@@ -153,15 +161,16 @@ public final class StateGroup implements Group {
             return promise.future();
         }
 
-        private Future<Void> restart(int partition, long epoch, long limit) {
+        private Future<Void> restart(int partition, long epoch, long limit, Backoff pauses) {
             return start(partition, epoch, limit).recover(failure -> {
-                LOG.error("state: partition {}: restart failed, retrying in {} ms", partition, RETRY_MILLIS, failure);
+                long millis = pauses.nextMillis();
+                LOG.error("state: partition {}: restart failed, retrying in {} ms", partition, millis, failure);
                 node.vertx()
-                        .timer(RETRY_MILLIS, TimeUnit.MILLISECONDS)
+                        .timer(millis, TimeUnit.MILLISECONDS)
                         .onSuccess(over -> enqueue(partition, () -> {
                             boolean stillOwned =
                                     epochs.getOrDefault(partition, 0L) == epoch && !verticles.containsKey(partition);
-                            return stillOwned ? restart(partition, epoch, limit) : Future.succeededFuture();
+                            return stillOwned ? restart(partition, epoch, limit, pauses) : Future.succeededFuture();
                         }));
                 return Future.succeededFuture();
             });

@@ -1,19 +1,23 @@
 package dev.bourse.state;
 
 import dev.bourse.shared.cluster.Node;
+import dev.bourse.shared.flow.Backoff;
 import dev.bourse.shared.instrument.InstrumentDraft;
 import dev.bourse.shared.instrument.Universe;
 import dev.bourse.state.derived.DerivedTopics;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps an instrument in the registry for each derived topic. Used on the context of the group. */
 final class TopicInstruments {
     private static final Logger LOG = LoggerFactory.getLogger(TopicInstruments.class);
-    private static final long RETRY_MILLIS = 1_000;
 
+    private final Backoff pauses =
+            new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(10), ThreadLocalRandom.current());
     private final Node node;
     private volatile DerivedTopics topics;
     private boolean adding;
@@ -50,13 +54,13 @@ final class TopicInstruments {
             return;
         }
         adding = true;
+        long millis = pauses.nextMillis();
         node.instruments()
                 .addAll(missing)
+                .onSuccess(added -> pauses.reset())
                 .onFailure(failure -> LOG.error(
-                        "state: cannot add the derived topics to the instruments, retrying in {} ms",
-                        RETRY_MILLIS,
-                        failure))
-                .onComplete(ended -> node.vertx().setTimer(RETRY_MILLIS, over -> {
+                        "state: cannot add the derived topics to the instruments, retrying in {} ms", millis, failure))
+                .onComplete(ended -> node.vertx().setTimer(millis, over -> {
                     adding = false;
                     addMissing();
                 }));

@@ -5,6 +5,7 @@ import dev.bourse.data.vendor.VendorRecordHandler;
 import dev.bourse.shared.config.HostPort;
 import dev.bourse.shared.config.Settings;
 import dev.bourse.shared.config.StartFailure;
+import dev.bourse.shared.http.HttpListener;
 import dev.bourse.shared.http.Tokens;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServer;
@@ -16,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /** Accepts ticks as NDJSON at {@code POST /v1/ticks}, see {@code docs/protocol/http-feed.md}. */
 public final class HttpFeed extends LiveFeed {
     private static final HostPort ADDRESS = new HostPort("127.0.0.1", 9402);
-    private static final int LONGEST_HEADER = 8_192;
 
     private final PendingRequests pendingRequests = new PendingRequests();
     private HostPort address = ADDRESS;
@@ -53,12 +53,9 @@ public final class HttpFeed extends LiveFeed {
     @Override
     public Future<Void> start(FeedContext feedContext) {
         VendorRecordHandler records = open(feedContext);
-        HttpServerOptions options = new HttpServerOptions()
-                .setHost(address.host())
-                .setPort(address.port())
-                .setHttp2ClearTextEnabled(false)
-                .setMaxHeaderSize(LONGEST_HEADER)
-                .setMaxFormAttributeSize(LONGEST_HEADER);
+        // The setting of the request timeout ends idle connections.
+        HttpServerOptions options =
+                HttpListener.bounded(address).setHttp2ClearTextEnabled(false).setIdleTimeout(0);
         HttpServer listening = feedContext.node().vertx().createHttpServer(options);
         HttpConnectionLimits activeLimits =
                 new HttpConnectionLimits(feedContext.node(), mostConnections, requestMillis);

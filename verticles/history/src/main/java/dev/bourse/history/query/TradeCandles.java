@@ -1,9 +1,9 @@
 package dev.bourse.history.query;
 
 import dev.bourse.history.table.HistorySql;
+import dev.bourse.shared.bar.Period;
 import dev.bourse.shared.bus.TradeCandle;
 import dev.bourse.shared.bus.TradeCandleRequest;
-import dev.bourse.shared.calendar.Period;
 import dev.bourse.shared.calendar.TradingCalendar;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;

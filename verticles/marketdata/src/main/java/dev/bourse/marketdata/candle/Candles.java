@@ -2,7 +2,7 @@ package dev.bourse.marketdata.candle;
 
 import dev.bourse.exchange.snapshot.StateReader;
 import dev.bourse.exchange.snapshot.StateWriter;
-import dev.bourse.shared.calendar.Period;
+import dev.bourse.shared.bar.Period;
 import dev.bourse.shared.calendar.TradingCalendar;
 import java.util.Map;
 

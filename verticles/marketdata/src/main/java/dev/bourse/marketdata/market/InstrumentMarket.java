@@ -15,7 +15,7 @@ import dev.bourse.marketdata.market.InstrumentSnapshot.Indication;
 import dev.bourse.marketdata.trade.DayStatistics;
 import dev.bourse.marketdata.trade.Trade.Aggressor;
 import dev.bourse.marketdata.trade.TradeRing;
-import dev.bourse.shared.calendar.Period;
+import dev.bourse.shared.bar.Period;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.bourse.marketdata.market;
 
 import dev.bourse.marketdata.candle.Candles;
-import dev.bourse.shared.calendar.Period;
+import dev.bourse.shared.bar.Period;
 import dev.bourse.shared.calendar.TradingCalendar;
 import java.util.Map;
 

@@ -5,7 +5,7 @@ import dev.bourse.marketdata.rest.InstrumentLookup;
 import dev.bourse.marketdata.stream.ClientSession;
 import dev.bourse.marketdata.stream.ClientSessions;
 import dev.bourse.marketdata.stream.Subscription;
-import dev.bourse.shared.calendar.Period;
+import dev.bourse.shared.bar.Period;
 import dev.bourse.shared.http.ApiRequest;
 import dev.bourse.shared.http.Reply;
 import dev.bourse.shared.http.limit.TokenBucket;

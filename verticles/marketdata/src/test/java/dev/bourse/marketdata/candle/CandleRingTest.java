@@ -2,7 +2,7 @@ package dev.bourse.marketdata.candle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.calendar.Period;
+import dev.bourse.shared.bar.Period;
 import dev.bourse.shared.calendar.TradingCalendar;
 import java.math.BigInteger;
 import java.time.Instant;

@@ -12,7 +12,7 @@ import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.schedule.SchedulePlanner;
 import dev.bourse.marketdata.candle.Candle;
 import dev.bourse.marketdata.trade.DayStatistics;
-import dev.bourse.shared.calendar.Period;
+import dev.bourse.shared.bar.Period;
 import dev.bourse.shared.calendar.TradingCalendar;
 import java.math.BigInteger;
 import java.time.Instant;

@@ -11,7 +11,7 @@ import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.marketdata.candle.Candle;
 import dev.bourse.marketdata.candle.CandleRing;
 import dev.bourse.marketdata.trade.DayStatistics.Day;
-import dev.bourse.shared.calendar.Period;
+import dev.bourse.shared.bar.Period;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -11,7 +11,7 @@ import dev.bourse.marketdata.market.MarketModel;
 import dev.bourse.marketdata.market.RandomMarket;
 import dev.bourse.marketdata.publish.LatestSnapshots;
 import dev.bourse.marketdata.publish.TradeBatch;
-import dev.bourse.shared.calendar.Period;
+import dev.bourse.shared.bar.Period;
 import dev.bourse.shared.flow.ClientConnection;
 import dev.bourse.shared.instrument.SymbolPattern;
 import io.vertx.core.json.JsonArray;

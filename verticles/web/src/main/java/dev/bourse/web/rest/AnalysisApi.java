@@ -1,11 +1,12 @@
 package dev.bourse.web.rest;
 
 import dev.bourse.shared.bar.BarSize;
+import dev.bourse.shared.bar.Period;
 import dev.bourse.shared.bus.SignalRequest;
-import dev.bourse.shared.calendar.Period;
 import dev.bourse.shared.http.ApiRequest;
 import dev.bourse.shared.http.Contract;
 import dev.bourse.shared.http.ContractRouter;
+import dev.bourse.shared.http.InstrumentDocument;
 import dev.bourse.shared.http.Operations;
 import dev.bourse.shared.http.Reply;
 import dev.bourse.shared.http.Responses;
@@ -151,7 +152,7 @@ public final class AnalysisApi {
             for (int place = offset; place < Math.min(sortedRows.count(), (long) offset + limit); place++) {
                 page.add(instruments.instrument(sortedRows.slot(place)));
             }
-            return Future.succeededFuture(AnalysisDocuments.instruments(sortedRows.count(), page));
+            return Future.succeededFuture(InstrumentDocument.page(sortedRows.count(), page));
         } finally {
             sortedRowsCache.release(sortedRows);
         }

@@ -6,7 +6,6 @@ import dev.bourse.shared.bus.BarJson;
 import dev.bourse.shared.http.SignalDocument;
 import dev.bourse.shared.indicator.Indicator;
 import dev.bourse.shared.indicator.IndicatorCalculator;
-import dev.bourse.shared.instrument.Decimals;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.Signal;
 import dev.bourse.web.proxy.Simulation;
@@ -20,16 +19,6 @@ import java.util.stream.Stream;
 /** Writes the JSON documents of the REST API. Prices and sizes are decimal strings. */
 final class AnalysisDocuments {
     private AnalysisDocuments() {}
-
-    static JsonObject instruments(int total, List<Instrument> page) {
-        JsonArray instruments = new JsonArray();
-        for (Instrument instrument : page) {
-            instruments.add(head(instrument)
-                    .put("tickSize", Decimals.format(instrument.tickSize(), instrument.priceDecimals()))
-                    .put("lotSize", Decimals.format(instrument.lotSize(), instrument.sizeDecimals())));
-        }
-        return new JsonObject().put("total", total).put("instruments", instruments);
-    }
 
     static JsonObject companies(List<Simulation.Company> all) {
         JsonArray companies = new JsonArray();

@@ -1,12 +1,13 @@
-package dev.bourse.shared.calendar;
+package dev.bourse.shared.bar;
 
-import java.time.Duration;
+import dev.bourse.shared.calendar.Interval;
+import dev.bourse.shared.calendar.TradingCalendar;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The lengths of candles. Days, weeks and months are those of a trading calendar. */
+/** The sizes of bars that the API offers as candles. Days, weeks and months are those of a trading calendar. */
 public enum Period {
     /** 1 second. */
     SECOND("1s", 1),
@@ -28,9 +29,13 @@ public enum Period {
     private final String word;
     private final int seconds;
 
+    @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
+    private final BarSize size;
+
     Period(String word, int seconds) {
         this.word = word;
         this.seconds = seconds;
+        size = BarSize.parse(word);
     }
 
     /** The period with this resolution in seconds, if there is one. */
@@ -77,12 +82,7 @@ public enum Period {
 
     /** The interval of the candle that contains a time. */
     public Interval interval(TradingCalendar calendar, Instant time) {
-        return switch (this) {
-            case SECOND, MINUTE, FIVE_MINUTES, HOUR -> calendar.clock(time, Duration.ofSeconds(seconds));
-            case DAY -> calendar.day(time);
-            case WEEK -> calendar.week(time);
-            case MONTH -> calendar.month(time);
-        };
+        return size.interval(calendar, time);
     }
 
     private static long micros(Instant time) {
