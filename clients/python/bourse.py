@@ -53,7 +53,7 @@ class Bourse:
     def __init__(self, url="http://localhost:8080", user=None, password=None, key=None, secret=None, timeout=30.0):
         self._url = urllib.parse.urlsplit(url)
         if self._url.scheme not in ("http", "https") or not self._url.hostname:
-            raise ValueError(f"url: {url!r} is not allowed; allowed is an address such as http://localhost:8080")
+            raise ValueError(f"url: {url!r} is not allowed, allowed is an address such as http://localhost:8080")
         self._user, self._password, self._key, self._secret = user, password, key, secret
         self._timeout = timeout
         self._connections = threading.local()
@@ -460,7 +460,7 @@ class _Stream:
 def _text(value):
     if isinstance(value, Decimal):
         return format(value, "f")
-    raise TypeError(f"{value!r} is not allowed; allowed are text, int and Decimal")
+    raise TypeError(f"{value!r} is not allowed, allowed are text, int and Decimal")
 
 
 def _object(answer):

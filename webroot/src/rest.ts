@@ -4,7 +4,7 @@ import { decimalsOf, parseDecimal } from './format/number.ts';
 
 /* Requests of the REST API. Prices and sizes are decimal texts. Unknown values are absent. */
 
-export interface SessionState {
+export interface SessionStatistics {
   readonly start?: number;
   readonly open?: string;
   readonly high?: string;
@@ -33,7 +33,7 @@ export type RestSignal = Omit<SignalPart, 'price' | 'priceDecimals'> & { readonl
 export interface InstrumentState {
   readonly symbol: string;
   readonly time?: number;
-  readonly session?: SessionState;
+  readonly session?: SessionStatistics;
   readonly quote?: { readonly bid?: string; readonly ask?: string; readonly mid?: string; readonly spread?: string };
   readonly averages?: readonly Average[];
   readonly index?: { readonly return?: number; readonly relative?: number };

@@ -1,11 +1,18 @@
 import { html, nothing } from 'lit';
 import { openDialog } from '../kit/dialog.ts';
 import './account.css';
-import type { Question } from './order-entry.ts';
+import type { OrderQuestion } from './order-entry.ts';
 import type { Fact } from './order-review.ts';
 
 /** Asks before a command is sent. After a warning, the focus starts on "Back". */
-export async function askTrader({ title, text, facts = [], warnings = [], action, tone }: Question): Promise<boolean> {
+export async function askTrader({
+  title,
+  text,
+  facts = [],
+  warnings = [],
+  action,
+  tone,
+}: OrderQuestion): Promise<boolean> {
   const isRisky = warnings.length > 0 || tone === 'danger';
   const answer = await openDialog<boolean>(
     title,

@@ -15,7 +15,7 @@ import { factsOf, warningsOf, type DryRun, type Fact } from './order-review.ts';
 import { describeAnswer, describeOrder, SIDES } from './order-text.ts';
 import { messageOf } from './problem-text.ts';
 
-export interface Question {
+export interface OrderQuestion {
   readonly title: string;
   readonly text: string;
   readonly facts?: readonly Fact[];
@@ -27,7 +27,7 @@ export interface Question {
 
 /** What order entry needs from the page. */
 export interface Surroundings {
-  ask(question: Question): Promise<boolean>;
+  ask(question: OrderQuestion): Promise<boolean>;
   notify(text: string, tone: 'success' | 'warning' | 'error'): void;
   marketPrice(symbol: string): string | undefined;
 }
@@ -256,7 +256,7 @@ export class OrderEntry {
   }
 
   /** A confirmation counts only for the user who was asked. */
-  private async ask(question: Question): Promise<boolean> {
+  private async ask(question: OrderQuestion): Promise<boolean> {
     const { epoch } = this.bourse.session;
     return (await this.page.ask(question)) && this.requireSession(epoch);
   }

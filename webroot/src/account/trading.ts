@@ -6,7 +6,7 @@ import { decimalText } from '../market/scaled.ts';
 import { server } from '../rest.ts';
 import { AccountStore } from './account-store.ts';
 import { askTrader } from './confirmation.ts';
-import { OrderEntry, type Question } from './order-entry.ts';
+import { OrderEntry, type OrderQuestion } from './order-entry.ts';
 import { describeEnd } from './order-text.ts';
 import { SessionStore } from './session-store.ts';
 import { poll } from '../kit/schedule.ts';
@@ -24,7 +24,7 @@ const orders = new OrderEntry(bourse, account, { ask, notify: toast, marketPrice
 export const trading = { bourse, session, account, orders };
 
 /** A member of a firm sees in each question whose account it concerns. */
-function ask(question: Question): Promise<boolean> {
+function ask(question: OrderQuestion): Promise<boolean> {
   const name = account.details?.name;
   return askTrader(name === undefined ? question : { ...question, title: `${question.title} for ${name}` });
 }

@@ -14,14 +14,14 @@ export const STAFF: readonly Role[] = ['operator', 'auditor'];
 export const USERS: readonly Role[] = ['trader', ...STAFF];
 
 /** A panel for the time of one session. */
-export interface View {
+export interface ConsoleView {
   readonly panel: Panel;
   /** Aborts when the user signs out or closes the panel. */
   readonly until: AbortSignal;
 }
 
 /** Builds the content of a panel for each user with one of the roles. Nothing of it stays for the next user. */
-export function showTo(panel: Panel, roles: readonly Role[], build: (view: View) => Node | void): void {
+export function showTo(panel: Panel, roles: readonly Role[], build: (view: ConsoleView) => Node | void): void {
   const visitor = new Value('');
   session.watch(
     () => visitor.set(`${session.state} ${session.user} ${session.role} ${trading.bourse.firm.account}`),
@@ -45,7 +45,7 @@ export function forRoles(panel: Panel, roles: readonly Role[], work: (until: Abo
   showTo(panel, roles, (view) => whileVisible(view, start));
 }
 
-export function whileVisible({ panel, until }: View, work: (until: AbortSignal) => void): void {
+export function whileVisible({ panel, until }: ConsoleView, work: (until: AbortSignal) => void): void {
   during(panel.visible, (isVisible, hidden) => isVisible && work(hidden), until);
 }
 

@@ -5,7 +5,7 @@ import { iconButton } from '../kit/controls.ts';
 import { closeOn } from '../kit/schedule.ts';
 import { DataTable, type TableOptions } from '../kit/table.ts';
 import { feed } from '../shell/services.ts';
-import { whileVisible, type View } from './access.ts';
+import { whileVisible, type ConsoleView } from './access.ts';
 import { outdated } from './calls.ts';
 
 /** Milliseconds between two reads of public data. */
@@ -24,7 +24,7 @@ export interface Source<T> {
  * Reads a value when the panel becomes visible, after each change by the user, and after a lost connection. The panel
  * shows failures. Returns a function that reads at once.
  */
-export function keepLoaded<T>(view: View, { load, show, every }: Source<T>): () => void {
+export function keepLoaded<T>(view: ConsoleView, { load, show, every }: Source<T>): () => void {
   const { panel } = view;
   let newest = 0;
   let hasFailed = false;
@@ -86,7 +86,7 @@ export class RemoteTable<Row> {
   private isAwaited = false;
 
   constructor(
-    view: View,
+    view: ConsoleView,
     private readonly options: RemoteOptions<Row>,
   ) {
     // A text such as "All balances are equal" must not appear before the server has answered.

@@ -6,7 +6,7 @@ import { iconButton } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
 import type { Column } from '../kit/table.ts';
 import { during, Value } from '../kit/value.ts';
-import { ifOperator, type View } from './access.ts';
+import { ifOperator, type ConsoleView } from './access.ts';
 import { change } from './calls.ts';
 import { formButton } from './form.ts';
 import { keepLoaded, RemoteTable, type RemoteOptions } from './loading.ts';
@@ -109,7 +109,7 @@ export class DetailedList<Row> {
   private readonly pane = make('div', 'scroll console-details');
 
   constructor(
-    { panel, until }: View,
+    { panel, until }: ConsoleView,
     private readonly options: ListOptions<Row>,
   ) {
     const { pane, selected } = this;
@@ -127,7 +127,7 @@ export class DetailedList<Row> {
     during(selected, (row, replaced) => this.open(row, { panel, until: replaced }), until);
   }
 
-  private open(row: Row | undefined, view: View): void {
+  private open(row: Row | undefined, view: ConsoleView): void {
     const { heading, details, every } = this.options;
     this.rows.table.refresh();
     this.pane.hidden = row === undefined;
@@ -151,10 +151,10 @@ export class DetailedList<Row> {
 
 /** Shows the table for a choice, below a toolbar that makes the choice. */
 export function showChosen<T>(
-  { panel, until }: View,
+  { panel, until }: ConsoleView,
   choice: Value<T>,
   tools: () => unknown,
-  build: (chosen: T, view: View) => Node,
+  build: (chosen: T, view: ConsoleView) => Node,
 ): void {
   const toolbar = make('div', 'toolbar');
   const body = make('div', 'console-list');

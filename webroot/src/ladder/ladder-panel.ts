@@ -10,7 +10,7 @@ import { PriceGrid, type Cell, type Place } from '../market/price-grid.ts';
 import { decimalText, sizeText } from '../market/scaled.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { LadderTools } from './ladder-tools.ts';
-import { changeOf, marksOf, type Mark } from './own-orders.ts';
+import { changeOf, marksOf, type OwnOrderMark } from './own-orders.ts';
 import { PriceAxis } from './price-axis.ts';
 import './ladder.css';
 
@@ -31,9 +31,9 @@ class Ladder {
   /** Undefined until the next frame centres it. */
   private axis: PriceAxis | undefined;
   /** The own orders as the user sees them. */
-  private marks: readonly Mark[] = [];
+  private marks: readonly OwnOrderMark[] = [];
   /** Orders that follow the cursor until they are dropped. */
-  private carried: readonly Mark[] = [];
+  private carried: readonly OwnOrderMark[] = [];
 
   constructor(private readonly panel: Panel) {
     this.tools = new LadderTools(panel, () => this.centre());
@@ -83,7 +83,7 @@ class Ladder {
 
   private listenToKeys(): void {
     const { panel, grid } = this;
-    const atCursor = (): readonly Mark[] => (grid.element.matches(':focus') ? this.marksAt(grid.cursor) : []);
+    const atCursor = (): readonly OwnOrderMark[] => (grid.element.matches(':focus') ? this.marksAt(grid.cursor) : []);
     const move = (rows: number): void => {
       this.carry(this.carried.length > 0 ? this.carried : atCursor());
       grid.step(this.carried.length > 0 ? rows : 0);
@@ -148,7 +148,7 @@ class Ladder {
     this.carry([]);
   }
 
-  private carry(marks: readonly Mark[]): void {
+  private carry(marks: readonly OwnOrderMark[]): void {
     this.carried = marks;
     this.grid.invalidate();
   }
@@ -193,11 +193,11 @@ class Ladder {
     ]);
   }
 
-  private marksAt(place: Place): readonly Mark[] {
+  private marksAt(place: Place): readonly OwnOrderMark[] {
     return this.marksIn(place.row, sideOf(place));
   }
 
-  private marksIn(row: number, side: Side | undefined): readonly Mark[] {
+  private marksIn(row: number, side: Side | undefined): readonly OwnOrderMark[] {
     return this.marks.filter(({ order, price }) => order.side === side && this.axis?.rowOf(price, side) === row);
   }
 
@@ -227,7 +227,7 @@ class Ladder {
     }
   }
 
-  private async cancel(marks: readonly Mark[]): Promise<void> {
+  private async cancel(marks: readonly OwnOrderMark[]): Promise<void> {
     const ids = new Set(marks.map(({ order }) => order.id));
     const what = ids.size === 1 ? 'the order' : `${ids.size} orders`;
     const question = {

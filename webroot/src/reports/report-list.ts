@@ -8,29 +8,29 @@ const MICROS = 1_000;
 export type Row = Readonly<Record<string, string | number>>;
 
 /** An input above the table. */
-export type Field = 'account' | 'symbol' | 'period' | 'date';
+export type ReportFilter = 'account' | 'symbol' | 'period' | 'date';
 
 /** How a value is shown. */
 type Kind = 'time' | 'side' | 'word' | 'number';
 
 /** Column of a table: the name in the response, the title, and how values are shown. */
-export type Column = readonly [name: string, title: string, kind: Kind];
+export type ReportColumn = readonly [name: string, title: string, kind: Kind];
 
 export interface Report {
   readonly title: string;
-  readonly fields: readonly Field[];
-  readonly columns: readonly Column[];
+  readonly fields: readonly ReportFilter[];
+  readonly columns: readonly ReportColumn[];
   /** Whether the request can limit the number of rows. */
   readonly hasLimit: boolean;
   /** Message if there are no rows. */
   readonly none: string;
 }
 
-const ACCOUNT: Column = ['account', 'Account', 'word'];
-const SYMBOL: Column = ['symbol', 'Symbol', 'word'];
-const SIDE: Column = ['side', 'Side', 'side'];
-const TIME: Column = ['time', 'Time', 'time'];
-const QUANTITY: Column = ['quantity', 'Quantity', 'number'];
+const ACCOUNT: ReportColumn = ['account', 'Account', 'word'];
+const SYMBOL: ReportColumn = ['symbol', 'Symbol', 'word'];
+const SIDE: ReportColumn = ['side', 'Side', 'side'];
+const TIME: ReportColumn = ['time', 'Time', 'time'];
+const QUANTITY: ReportColumn = ['quantity', 'Quantity', 'number'];
 
 /** The reports for everyone, by their names in the API. */
 const OWN: Readonly<Record<string, Report>> = {
@@ -180,7 +180,7 @@ export interface Filter {
 }
 
 /** Returns the parameters of a report with these fields. Empty inputs have none. */
-export function queryOf(fields: readonly Field[], filter: Filter): Record<string, string | number> {
+export function queryOf(fields: readonly ReportFilter[], filter: Filter): Record<string, string | number> {
   const parameters = {
     account: { account: filter.account.trim() },
     symbol: { symbol: filter.symbol.trim().toUpperCase() },

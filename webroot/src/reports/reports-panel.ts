@@ -1,7 +1,7 @@
 import { html } from 'lit';
 import { pathOf, Problem, type Query } from '../../../clients/typescript/src/bourse.ts';
 import { trading } from '../account/trading.ts';
-import { showTo, USERS, type View } from '../console/access.ts';
+import { showTo, USERS, type ConsoleView } from '../console/access.ts';
 import { get } from '../console/calls.ts';
 import { attempt } from '../console/form.ts';
 import { RemoteTable, type Page } from '../console/loading.ts';
@@ -16,7 +16,7 @@ import {
   queryOf,
   reportsFor,
   textOf,
-  type Field,
+  type ReportFilter,
   type Filter,
   type Report,
   type Row,
@@ -25,7 +25,7 @@ import {
 const PAGE = 200;
 const MOST_ROWS_OF_A_FILE = 10_000;
 
-const INPUTS: readonly (readonly [Field, name: keyof Filter, label: string, type: string])[] = [
+const INPUTS: readonly (readonly [ReportFilter, name: keyof Filter, label: string, type: string])[] = [
   ['account', 'account', 'Account', 'search'],
   ['symbol', 'symbol', 'Symbol', 'search'],
   ['period', 'from', 'From', 'date'],
@@ -47,7 +47,7 @@ export function mount(panel: Panel): void {
   });
 }
 
-function tableOf(view: View, name: string, report: Report, filter: Value<Filter>): HTMLElement {
+function tableOf(view: ConsoleView, name: string, report: Report, filter: Value<Filter>): HTMLElement {
   const query = (limit: number): Query => ({
     ...(trading.account.firm?.firm && { account: trading.account.firm.firm }),
     ...queryOf(report.fields, filter.value),

@@ -1,7 +1,7 @@
 import { html } from 'lit';
 import type { Breach, Passage } from '../../../clients/typescript/src/bourse.ts';
 import { messageOf } from '../account/problem-text.ts';
-import type { View } from '../console/access.ts';
+import type { ConsoleView } from '../console/access.ts';
 import { timeText } from '../console/values.ts';
 import { formatMillis } from '../format/time.ts';
 import { Surface } from '../kit/canvas.ts';
@@ -13,7 +13,7 @@ import { countColumn, keepLive, nanosColumn, system } from './live.ts';
 import { drawTraffic } from './plots.ts';
 
 /** The list of breaches. A row opens the traffic around it. */
-export function breachList(view: View): HTMLElement {
+export function breachList(view: ConsoleView): HTMLElement {
   const table = new DataTable<Breach>({
     label: 'Breaches',
     empty: 'No message has taken longer than its threshold.',

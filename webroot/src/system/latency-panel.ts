@@ -1,6 +1,6 @@
 import { html, nothing } from 'lit';
 import type { HopBursts, HopLatency } from '../../../clients/typescript/src/bourse.ts';
-import { showTo, STAFF, type View } from '../console/access.ts';
+import { showTo, STAFF, type ConsoleView } from '../console/access.ts';
 import { showChosen } from '../console/parts.ts';
 import { Surface } from '../kit/canvas.ts';
 import { segments } from '../kit/controls.ts';
@@ -59,7 +59,7 @@ export function mount(panel: Panel): void {
 }
 
 /** The hops of a flow, and the bursts of the selected one. */
-function hopList(view: View, flow: string, seconds: number): HTMLElement {
+function hopList(view: ConsoleView, flow: string, seconds: number): HTMLElement {
   let selected = flow === 'order' ? 'match' : 'state';
   let shown: HopBursts | undefined;
   const caption = make('p', 'quiet padded');

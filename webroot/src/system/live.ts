@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from 'lit';
 import { trading } from '../account/trading.ts';
-import type { View } from '../console/access.ts';
+import type { ConsoleView } from '../console/access.ts';
 import { keepLoaded } from '../console/loading.ts';
 import type { Column } from '../kit/table.ts';
 import { formatCount, formatNanos } from './figures.ts';
@@ -13,7 +13,7 @@ const STALE_AFTER = 5_000;
 export const { system } = trading.bourse;
 
 /** Reads a value each second while the panel is visible. Returns a function that reads at once. */
-export function keepLive<T>(view: View, read: () => Promise<T>, show: (value: T) => void): () => void {
+export function keepLive<T>(view: ConsoleView, read: () => Promise<T>, show: (value: T) => void): () => void {
   let isShown = false;
   const load = async (): Promise<T> => {
     const timer = setTimeout(() => isShown && !view.until.aborted && view.panel.status('stale'), STALE_AFTER);

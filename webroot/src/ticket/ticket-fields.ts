@@ -34,7 +34,7 @@ const SELF_TRADES = {
   'cancel-both': 'Cancel both orders',
 };
 
-export interface Form {
+export interface TicketForm {
   readonly draft: Draft;
   readonly faults: Faults;
   readonly instrument: Instrument;
@@ -44,7 +44,7 @@ export interface Form {
 }
 
 /** The controls of a draft. It has only those that its kind of order can have. */
-export function ticketFields(form: Form): TemplateResult {
+export function ticketFields(form: TicketForm): TemplateResult {
   const { draft, instrument, change } = form;
   const { orderType, times } = KINDS[draft.kind];
   const isBudget = timeInForce(draft) === 'fok-budget';
@@ -80,7 +80,7 @@ export function ticketFields(form: Form): TemplateResult {
     ${moreOptions(form, isBudget)}`;
 }
 
-function percentages({ draft, instrument, available, change }: Form): TemplateResult {
+function percentages({ draft, instrument, available, change }: TicketForm): TemplateResult {
   const button = (percent: number): TemplateResult =>
     html`<button
       type="button"
@@ -97,7 +97,7 @@ function percentages({ draft, instrument, available, change }: Form): TemplateRe
 }
 
 /** The summary counts the options that are set, so that none is sent unseen. */
-function moreOptions(form: Form, isBudget: boolean): TemplateResult {
+function moreOptions(form: TicketForm, isBudget: boolean): TemplateResult {
   const { draft, change } = form;
   const count = [
     isEntered('displayQuantity', draft),
@@ -118,7 +118,7 @@ function moreOptions(form: Form, isBudget: boolean): TemplateResult {
   </details>`;
 }
 
-function input({ draft, faults, instrument, change }: Form, name: Field, label: string): unknown {
+function input({ draft, faults, instrument, change }: TicketForm, name: Field, label: string): unknown {
   if (!has(name, draft)) {
     return nothing;
   }
@@ -167,7 +167,7 @@ function select<V extends string>(
   );
 }
 
-function flag({ draft, change }: Form, name: Flag, label: string): unknown {
+function flag({ draft, change }: TicketForm, name: Flag, label: string): unknown {
   return has(name, draft)
     ? html`<label
         ><input

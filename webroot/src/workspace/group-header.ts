@@ -5,11 +5,11 @@ import { make } from '../kit/dom.ts';
 import { openMenu } from '../kit/menu.ts';
 import { onNextFrame } from '../kit/schedule.ts';
 import { moveCommands, panelCommands } from './commands.ts';
-import { LINKS, type Link } from './layout.ts';
+import { LINKS, type LinkColour } from './layout.ts';
 import type { OpenPanel } from './open-panel.ts';
 import type { Workspace } from './workspace.ts';
 
-const LINK_NAMES: Record<Link, string> = {
+const LINK_NAMES: Record<LinkColour, string> = {
   blue: '1 Blue',
   yellow: '2 Yellow',
   purple: '3 Purple',

@@ -3,11 +3,11 @@ import type { Orientation, SerializedDockview } from 'dockview';
 /* A layout as it is saved. It has no pixels, so it fits every screen. */
 
 export const LINKS = ['blue', 'yellow', 'purple', 'pink'] as const;
-export type Link = (typeof LINKS)[number] | 'none';
+export type LinkColour = (typeof LINKS)[number] | 'none';
 
 export interface SavedPanel {
   readonly type: string;
-  readonly link?: Link;
+  readonly link?: LinkColour;
   /** The instrument of a panel that does not follow the address. */
   readonly symbol?: string | undefined;
   readonly settings?: Readonly<Record<string, unknown>>;

@@ -1,6 +1,6 @@
 import { newClientId } from '../client-id.ts';
 import { Emitter, Value } from '../kit/value.ts';
-import { LINKS, type Link } from './layout.ts';
+import { LINKS, type LinkColour } from './layout.ts';
 import type { PickedPrice } from './panel.ts';
 
 type Message = { readonly symbol: string } | { readonly price: PickedPrice };
@@ -31,11 +31,11 @@ export class LinkGroup {
 /** Names this tab and the windows that it has opened, and survives a reload. Other tabs have their own instruments. */
 export const family = new URLSearchParams(location.search).get('window') ?? (window.name ||= newClientId());
 
-const groups = new Map<Link, LinkGroup>(
+const groups = new Map<LinkColour, LinkGroup>(
   LINKS.map((link) => [link, new LinkGroup(new BroadcastChannel(`bourse.${family}.${link}`))]),
 );
 
-export function groupOf(link: Link): LinkGroup {
+export function groupOf(link: LinkColour): LinkGroup {
   return groups.get(link) ?? new LinkGroup();
 }
 

@@ -1,6 +1,6 @@
 import { make, setText } from '../kit/dom.ts';
 import { during, Emitter, Value } from '../kit/value.ts';
-import type { Link, SavedPanel } from './layout.ts';
+import type { LinkColour, SavedPanel } from './layout.ts';
 import { groupOf, mainGroup } from './links.ts';
 import type { Hotkey, Panel, PanelStatus, PanelType, PickedPrice } from './panel.ts';
 
@@ -23,7 +23,7 @@ export interface PanelHost {
   changed(): void;
   selected(panel: OpenPanel): void;
   picked(panel: OpenPanel): void;
-  open(type: string, link: Link): void;
+  open(type: string, link: LinkColour): void;
 }
 
 /** One panel of the workspace. It loads and mounts its code when it first becomes visible. */
@@ -36,7 +36,7 @@ export class OpenPanel implements Panel {
   readonly visible = new Value(false);
   readonly symbol = new Value<string | undefined>(undefined);
   readonly picked = new Emitter<PickedPrice>();
-  readonly link: Value<Link>;
+  readonly link: Value<LinkColour>;
   readonly hotkeys: Hotkey[] = [];
 
   private readonly settings = new Map<string, Value<unknown>>();
@@ -136,7 +136,7 @@ export class OpenPanel implements Panel {
     this.life.abort();
   }
 
-  private join(link: Link, until: AbortSignal): void {
+  private join(link: LinkColour, until: AbortSignal): void {
     const group = (this.group = groupOf(link));
     // A colour without an instrument takes that of its first panel, or else that of the page.
     mainGroup.symbol.watch((main) => group.symbol.set(group.symbol.value ?? this.symbol.value ?? main), until);

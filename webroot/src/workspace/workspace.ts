@@ -1,11 +1,11 @@
 import { createDockview, type DockviewApi, type IDockviewPanel, type SerializedDockview } from 'dockview';
 import { Emitter, Value } from '../kit/value.ts';
 import { emptyWorkspace, groupActions, panelTab } from './group-header.ts';
-import { fromGrid, prune, toGrid, type Layout, type Link, type SavedPanel } from './layout.ts';
+import { fromGrid, prune, toGrid, type Layout, type LinkColour, type SavedPanel } from './layout.ts';
 import { OpenPanel, type PanelHost } from './open-panel.ts';
 import type { PanelType } from './panel.ts';
 
-export type Direction = 'left' | 'right' | 'up' | 'down';
+export type DockSide = 'left' | 'right' | 'up' | 'down';
 
 const SIDES = { left: 'left', right: 'right', up: 'top', down: 'bottom' } as const;
 const LEAST_SIZE = { minimumWidth: 240, minimumHeight: 120 };
@@ -91,7 +91,7 @@ export class Workspace implements PanelHost {
     }
   }
 
-  open(type: string, link: Link = this.active?.link.value ?? 'blue'): void {
+  open(type: string, link: LinkColour = this.active?.link.value ?? 'blue'): void {
     const found = this.find(type, link);
     if (found === undefined) {
       this.add({ type, link });
@@ -137,7 +137,7 @@ export class Workspace implements PanelHost {
   }
 
   /** A panel that shares its group gets a place beside it. A panel that is alone joins its neighbour. */
-  move(direction: Direction): void {
+  move(direction: DockSide): void {
     const panel = this.dock.activePanel;
     if (panel === undefined || this.isNarrow.value) {
       return;
@@ -156,7 +156,7 @@ export class Workspace implements PanelHost {
   }
 
   /** Right and down enlarge the panel. */
-  resize(direction: Direction): void {
+  resize(direction: DockSide): void {
     const group = this.dock.activeGroup;
     const by = direction === 'right' || direction === 'down' ? RESIZE_STEP : -RESIZE_STEP;
     const isWidth = direction === 'left' || direction === 'right';
@@ -168,7 +168,7 @@ export class Workspace implements PanelHost {
     return this.types.find((type) => type.id === id);
   }
 
-  private find(type: string, link: Link): IDockviewPanel | undefined {
+  private find(type: string, link: LinkColour): IDockviewPanel | undefined {
     const found = this.panels.filter(
       (panel) => panel.type.id === type && (!panel.type.linked || panel.link.value === link),
     );

@@ -1,6 +1,6 @@
 import { html } from 'lit';
 import reference from '../../../../docs/settings.md?raw';
-import { ifOperator, showTo, STAFF, type View } from '../../console/access.ts';
+import { ifOperator, showTo, STAFF, type ConsoleView } from '../../console/access.ts';
 import { change, get } from '../../console/calls.ts';
 import { formButton, type Form } from '../../console/form.ts';
 import { RemoteTable } from '../../console/loading.ts';
@@ -34,7 +34,7 @@ export function mount(panel: Panel): void {
   );
 }
 
-function settings(view: View): HTMLElement {
+function settings(view: ConsoleView): HTMLElement {
   return new RemoteTable<Seen<Setting>>(view, {
     label: 'Settings',
     columns: [
@@ -59,7 +59,7 @@ function settings(view: View): HTMLElement {
   }).table.element;
 }
 
-function history(view: View): HTMLElement {
+function history(view: ConsoleView): HTMLElement {
   return new RemoteTable<Seen<Revision>>(view, {
     label: 'Changes',
     columns: [

@@ -9,7 +9,7 @@ import { SERVER } from './system.ts';
 
 const all = readdirSync('test/browser').flatMap((file) => /^(.*)\.test\.ts$/.exec(file)?.[1] ?? []);
 const chosen = process.argv.length > 2 ? process.argv.slice(2) : all;
-chosen.forEach((name) => assert.ok(all.includes(name), `'${name}' is no test file; there are: ${all.join(', ')}`));
+chosen.forEach((name) => assert.ok(all.includes(name), `'${name}' is no test file, there are: ${all.join(', ')}`));
 
 afterEach(async (test) => {
   const hasFailed = 'passed' in test && !test.passed;

@@ -65,7 +65,7 @@ public final class Backtest {
      */
     public void tick(Instrument instrument, long time, long price, long size, int flags) {
         if (time < now) {
-            throw new IllegalArgumentException("time: '" + time + "' is not allowed; allowed is " + now + " or later");
+            throw new IllegalArgumentException("time: '" + time + "' is not allowed, allowed is " + now + " or later");
         }
         while (!inFlight.isEmpty() && inFlight.element().arrival() < time) {
             InFlight arrived = inFlight.remove();

@@ -60,7 +60,7 @@ public final class Benchmarks {
             case "jmh" -> Main.main(rest);
             default -> {
                 System.err.println("bourse: bench: '" + arguments[0]
-                        + "' is not a benchmark; allowed are pipeline, cache, cluster, engines, scale, match, core,"
+                        + "' is not a benchmark, allowed are pipeline, cache, cluster, engines, scale, match, core,"
                         + " sequencer, gateway, fix, protocols, browsers, reporting, history, analyse and jmh");
                 System.exit(2);
             }

@@ -60,7 +60,7 @@ final class ClusterProcess {
         return management()
                 .map(address -> HttpProbe.text(address + "/health/ready"))
                 .orElseGet(() -> (isAlive() ? "has not started" : "has ended with exit code " + process.exitValue())
-                        + "; its log ends with:\n" + output.lastLines());
+                        + ", its log ends with:\n" + output.lastLines());
     }
 
     boolean isAlive() {
@@ -113,7 +113,7 @@ final class ClusterProcess {
 
     /** The addresses that the process writes to its log. */
     private static final class Output {
-        private static final Pattern MANAGEMENT = Pattern.compile("; management at (http://\\S+)");
+        private static final Pattern MANAGEMENT = Pattern.compile(", management at (http://\\S+)");
         private static final Pattern PAGE = Pattern.compile("browsers are served at (http://[^/\\s]+)");
 
         private static final int LAST_LINES = 40;

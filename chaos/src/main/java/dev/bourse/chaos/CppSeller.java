@@ -48,7 +48,7 @@ final class CppSeller implements FixTrader {
                                 .code()
                         == 0
                 ? Optional.empty()
-                : Optional.of("the C++ client needs g++ and QuickFIX; on Debian: apt-get install g++ libquickfix-dev");
+                : Optional.of("the C++ client needs g++ and QuickFIX, on Debian: apt-get install g++ libquickfix-dev");
     }
 
     /** Compiles the client. The headers of QuickFIX 1.15 allow no standard after C++14. */

@@ -31,7 +31,7 @@ record GroupCommands(List<String> flags) {
     List<String> command(String group) {
         Path jar = GroupJars.find(group)
                 .orElseThrow(() ->
-                        new IllegalStateException("the jar of " + group + " is missing; build it by './bourse build'"));
+                        new IllegalStateException("the jar of " + group + " is missing, build it by './bourse build'"));
         return JavaCommand.of(jar, flags.toArray(String[]::new));
     }
 

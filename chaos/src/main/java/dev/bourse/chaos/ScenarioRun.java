@@ -207,7 +207,7 @@ final class ScenarioRun implements AutoCloseable {
         try {
             return StallReport.failovers(get(membership.registry().view()), since);
         } catch (ExecutionException unanswered) {
-            return "; the failovers are unknown: " + unanswered.getMessage();
+            return ", the failovers are unknown: " + unanswered.getMessage();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return "";

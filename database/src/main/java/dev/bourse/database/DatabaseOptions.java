@@ -17,12 +17,12 @@ public record DatabaseOptions(String url, int connections) {
     public static DatabaseOptions from(Settings settings) {
         Optional<String> url = settings.secret(KEY);
         if (url.isEmpty()) {
-            settings.fault(KEY, "is not set; allowed is postgresql://user:password@host:port/database");
+            settings.fault(KEY, "is not set, allowed is postgresql://user:password@host:port/database");
         } else {
             try {
                 PgConnectOptions.fromUri(url.get());
             } catch (IllegalArgumentException notAllowed) {
-                settings.fault(KEY, "is not valid; allowed is postgresql://user:password@host:port/database");
+                settings.fault(KEY, "is not valid, allowed is postgresql://user:password@host:port/database");
             }
         }
         return new DatabaseOptions(url.orElse(""), settings.integer("database.connections", 8, 1, 200));

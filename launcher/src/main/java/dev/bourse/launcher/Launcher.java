@@ -33,7 +33,7 @@ public final class Launcher {
         }
         String application = mainClass(Launcher.class.getClassLoader());
         if (application == null) {
-            System.err.println("bourse: this jar's manifest has no " + ATTRIBUTE + "; use one of the -fat.jar files");
+            System.err.println("bourse: this jar's manifest has no " + ATTRIBUTE + ", use one of the -fat.jar files");
             System.exit(1);
         }
         try {
@@ -54,7 +54,7 @@ public final class Launcher {
             return null;
         }
         return "bourse: needs Java " + REQUIRED + ", this is Java " + feature + " at " + home
-                + "; set JAVA_HOME to a JDK " + REQUIRED + " or start it through ./bourse";
+                + ", set JAVA_HOME to a JDK " + REQUIRED + " or start it through ./bourse";
     }
 
     private static String mainClass(ClassLoader loader) throws IOException {

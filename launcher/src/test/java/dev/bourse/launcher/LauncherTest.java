@@ -10,13 +10,13 @@ class LauncherTest {
     void anOlderJvmIsRejectedWithItsVersionItsLocationAndAFix() {
         assertThat(Launcher.versionError("17", "/usr/lib/jvm/17"))
                 .isEqualTo(
-                        "bourse: needs Java 25, this is Java 17 at /usr/lib/jvm/17; set JAVA_HOME to a JDK 25 or start"
+                        "bourse: needs Java 25, this is Java 17 at /usr/lib/jvm/17, set JAVA_HOME to a JDK 25 or start"
                                 + " it through ./bourse");
     }
 
     @Test
     void versionsSuchAs1Dot8AreUnderstood() {
-        assertThat(Launcher.versionError("1.8", "/jre")).startsWith("bourse: needs Java 25, this is Java 8 at /jre;");
+        assertThat(Launcher.versionError("1.8", "/jre")).startsWith("bourse: needs Java 25, this is Java 8 at /jre,");
     }
 
     @Test

@@ -52,7 +52,7 @@ public final class EmbeddedRedis implements AutoCloseable {
         close();
         RunningRedis.in(folder).filter(RunningRedis::staysAlive).ifPresent(other -> {
             throw new StartFailure(
-                    "another process of Bourse uses " + folder + "; end it, or start this one in another folder");
+                    "another process of Bourse uses " + folder + ", end it, or start this one in another folder");
         });
         launch();
         return this;

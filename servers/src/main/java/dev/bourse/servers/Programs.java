@@ -36,7 +36,7 @@ final class Programs {
         }
         if (!Files.isExecutable(Path.of(installed, "bin", "postgres"))) {
             throw new StartFailure(
-                    "BOURSE_POSTGRES: '" + installed + "' is not allowed; allowed is a folder with bin/postgres");
+                    "BOURSE_POSTGRES: '" + installed + "' is not allowed, allowed is a folder with bin/postgres");
         }
         return Path.of(installed).toAbsolutePath();
     }
@@ -72,7 +72,7 @@ final class Programs {
     private static Path unpacked(String name, Unpacking unpacking) {
         if (!System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("linux")) {
             throw new StartFailure(
-                    "the servers in Bourse run on Linux only; name your own in redis.url and database.url");
+                    "the servers in Bourse run on Linux only, name your own in redis.url and database.url");
         }
         Path cache = cache();
         Path folder = cache.resolve(name);

@@ -44,7 +44,7 @@ final class Restarts {
     private void replaceLater(ServerProcess dead, String reason) {
         if (!dead.isEndedOnPurpose()) {
             long millis = backoff.nextMillis();
-            LOG.warn("{} {}; starting it again in {} ms", name, reason, millis);
+            LOG.warn("{} {}, starting it again in {} ms", name, reason, millis);
             CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS).execute(() -> replace(dead));
         }
     }

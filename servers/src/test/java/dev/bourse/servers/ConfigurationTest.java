@@ -125,7 +125,7 @@ class ConfigurationTest {
                         Map.of("web.port", Optional.of("none"), RATE, Optional.of("200")),
                         "anna",
                         OptionalLong.empty())))
-                .isEqualTo(new Refused(List.of("web.port cannot be checked, because no running process reads it;"
+                .isEqualTo(new Refused(List.of("web.port cannot be checked, because no running process reads it,"
                         + " start one, or use './bourse config set'")));
         assertThat(join(unchecked.read())).isEqualTo(Configuration.EMPTY);
     }

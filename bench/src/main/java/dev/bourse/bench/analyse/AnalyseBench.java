@@ -71,7 +71,7 @@ public final class AnalyseBench {
                 .toList();
         if (kinds.size() < chosen.size()) {
             throw new IllegalArgumentException(
-                    "files: " + chosen + " is not allowed; allowed are " + List.of(FileKind.values()));
+                    "files: " + chosen + " is not allowed, allowed are " + List.of(FileKind.values()));
         }
         System.out.printf(Locale.ROOT, "%,d rows, heap %s%n%n", rows, HEAP);
         System.out.println(

@@ -68,7 +68,7 @@ public final class ClusterBench {
         double elapsed = (lastAt - began) / 1e9;
         out.printf(
                 Locale.ROOT,
-                "requested %,d ticks/s; state applied %,.0f ticks/s for %.0f s, slowest %d s: %,.0f; classified"
+                "requested %,d ticks/s, state applied %,.0f ticks/s for %.0f s, slowest %d s: %,.0f, classified"
                         + " %,.0f a second%n",
                 rate,
                 ticks / elapsed,
@@ -78,7 +78,7 @@ public final class ClusterBench {
                 (processes.classified() - classifiedBefore) / elapsed);
         out.printf(
                 Locale.ROOT,
-                "lag %,.0f batches; log %,.0f bytes, full %,.0f times; lost %.0f, missing %.0f%n",
+                "lag %,.0f batches, log %,.0f bytes, full %,.0f times, lost %.0f, missing %.0f%n",
                 processes.group("state").metric("bourse_state_lag"),
                 processes.group("data").metric("bourse_data_log_bytes"),
                 processes.group("data").metric("bourse_data_log_full_total"),

@@ -120,7 +120,7 @@ final class CommandStream {
         for (int i = timedFrom; i < count; i++) {
             kinds[header.wrap(buffer(i), offset(i)).templateId()]++;
         }
-        return "place %.1f %%, replace %.1f %%, cancel %.1f %%; a match in %.1f %% of the commands, rejected %.2f %%"
+        return "place %.1f %%, replace %.1f %%, cancel %.1f %%, a match in %.1f %% of the commands, rejected %.2f %%"
                 .formatted(
                         100.0 * kinds[13] / total,
                         100.0 * kinds[14] / total,

@@ -41,7 +41,7 @@ public final class CoreBench {
                 open,
                 stream.mix());
         System.out.printf(
-                "outputs for a command: %.2f; accounts that placed an order: %,d%n",
+                "outputs for a command: %.2f, accounts that placed an order: %,d%n",
                 stream.outputsPerCommand(), stream.placingAccounts());
         List<CoreContender> contenders = new ArrayList<>();
         contenders.add(new NullCore());

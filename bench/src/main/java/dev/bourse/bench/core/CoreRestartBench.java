@@ -37,7 +37,7 @@ final class CoreRestartBench {
             JournalReplay.replay(journal, Long.MAX_VALUE, replayed, (buffer, offset, length) -> {});
             double seconds = seconds(start);
             System.out.printf(
-                    "replayed in %.2f s, %.2f million commands/s; same state: %b%n",
+                    "replayed in %.2f s, %.2f million commands/s, same state: %b%n",
                     seconds, original.commandNumber() / seconds / 1e6, replayed.stateHash() == original.stateHash());
             snapshot(original, snapshot, resting);
         } finally {
@@ -68,7 +68,7 @@ final class CoreRestartBench {
             }
             double loaded = seconds(start);
             System.out.printf(
-                    "%,d open orders: state hash %.3f s; snapshot of %,d bytes saved in %.3f s, restored in %.3f s;"
+                    "%,d open orders: state hash %.3f s, snapshot of %,d bytes saved in %.3f s, restored in %.3f s,"
                             + " same state: %b%n",
                     original.view().openOrders(),
                     hashed,

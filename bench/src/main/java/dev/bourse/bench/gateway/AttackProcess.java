@@ -48,7 +48,7 @@ final class AttackProcess {
             case "address" -> process.flood(false);
             default ->
                 throw new IllegalArgumentException(
-                        "attack: '" + arguments[0] + "' is not allowed; allowed are idle, slow, key, address");
+                        "attack: '" + arguments[0] + "' is not allowed, allowed are idle, slow, key, address");
         }
     }
 

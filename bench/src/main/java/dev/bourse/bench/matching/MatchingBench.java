@@ -41,7 +41,7 @@ public final class MatchingBench {
         if (Files.exists(dense)) {
             bench.compare(CommandColumns.read("dense", dense, PREFILL));
         } else {
-            System.out.println("dense stream SKIPPED: there is no file " + dense + "; set one with --stream");
+            System.out.println("dense stream SKIPPED: there is no file " + dense + ", set one with --stream");
         }
         if (!options.contains("--dense-only")) {
             bench.compare(SparseStream.generate(false));

@@ -94,7 +94,7 @@ public final class PipelineBench {
             Histogram latency = run.latency().copy();
             out.printf(
                     Locale.ROOT,
-                    "open loop at %,.0f ticks/s: %,.0f ticks/s; due -> signal, us: p50 %,.0f p99 %,.0f p99.9 %,.0f max"
+                    "open loop at %,.0f ticks/s: %,.0f ticks/s, due -> signal, us: p50 %,.0f p99 %,.0f p99.9 %,.0f max"
                             + " %,.0f (%,d signal batches)%n",
                     rate,
                     (run.ticks() - before) / passed.seconds(),

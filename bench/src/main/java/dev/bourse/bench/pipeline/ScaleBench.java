@@ -57,7 +57,7 @@ public final class ScaleBench {
                 case "--svg" -> svg = Path.of(arguments[i + 1]);
                 default ->
                     throw new IllegalArgumentException(
-                            "'" + arguments[i] + "' is not allowed; allowed are --seconds, --ticks, --heap and --svg");
+                            "'" + arguments[i] + "' is not allowed, allowed are --seconds, --ticks, --heap and --svg");
             }
         }
         List<Measured> measured = bench.run();
@@ -69,8 +69,8 @@ public final class ScaleBench {
 
     private List<Measured> run() {
         out.printf(
-                "%s ticks for each instrument, one a minute of event time, heap %s; then %s s at full speed, one a"
-                        + " second of event time; ns are processor time%n",
+                "%s ticks for each instrument, one a minute of event time, heap %s, then %s s at full speed, one a"
+                        + " second of event time, ns are processor time%n",
                 ticks, heap, seconds);
         out.printf(
                 "%12s %10s %10s %10s %12s %16s %12s%n",

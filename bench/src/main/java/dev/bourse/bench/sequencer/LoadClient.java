@@ -68,7 +68,7 @@ final class LoadClient implements AnswerListener, AutoCloseable {
     public void onAnswer(long correlation, ExchangeAnswer answer) {
         answered++;
         if (correlation >= firstCounted) {
-            long measured = Math.max(1, polled.heardAtNanos() - dueAt[(int) correlation & (dueAt.length - 1)]);
+            long measured = Math.max(1, polled.receivedAtNanos() - dueAt[(int) correlation & (dueAt.length - 1)]);
             if (measured != latency) {
                 recordLatency();
                 latency = measured;

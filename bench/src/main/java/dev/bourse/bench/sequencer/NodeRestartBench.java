@@ -64,7 +64,7 @@ final class NodeRestartBench {
             }
             System.out.printf(
                     Locale.ROOT,
-                    "restart: led after %.1f s, with all commands applied (%.0f commands/s); answered a new client"
+                    "restart: led after %.1f s, with all commands applied (%.0f commands/s), answered a new client"
                             + " after %.1f s%n",
                     serving,
                     last / serving,

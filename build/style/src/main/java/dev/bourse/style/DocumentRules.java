@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Checks the lengths of lines, sentences and READMEs in Markdown documents. Code and the addresses of links do not
- * count.
+ * Checks the lengths of lines, sentences and READMEs in Markdown documents, and finds semicolons. Code and the
+ * addresses of links do not count.
  */
 public final class DocumentRules {
     private static final int MAX_LINE_LENGTH = 100;
@@ -112,6 +112,13 @@ public final class DocumentRules {
                 int begin = line + (sentence.startsWith("\n") ? 1 : 0);
                 String first = sentence.strip().lines().findFirst().orElse("");
                 add(begin, "SentenceLength", "has " + words + " words, allowed are " + MAX_WORDS + ": " + first);
+            }
+            if (sentence.contains(";")) {
+                add(
+                        line,
+                        "Semicolon",
+                        "has a semicolon, use two sentences: "
+                                + sentence.strip().lines().findFirst().orElse(""));
             }
             line += (int) sentence.chars().filter(letter -> letter == '\n').count();
         }

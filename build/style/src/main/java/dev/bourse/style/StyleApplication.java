@@ -27,7 +27,7 @@ public final class StyleApplication {
         if (args.length != 2
                 || !Stream.of("check", "fix").toList().contains(args[0])
                 || !Files.isDirectory(Path.of(args[1]))) {
-            System.err.println("usage: StyleApplication check|fix ROOT (a directory); given: " + List.of(args));
+            System.err.println("usage: StyleApplication check|fix ROOT (a directory), given: " + List.of(args));
             System.exit(2);
         }
         List<Finding> findings = run(Path.of(args[1]).toRealPath(), args[0].equals("fix"));

@@ -40,6 +40,12 @@ class DocumentRulesTest {
     }
 
     @Test
+    void onlyCodeHasSemicolons() throws Exception {
+        assertThat(check("a.md", "Call `a; b`.\n\n    a; b")).isEmpty();
+        assertThat(check("a.md", "| one; two |")).singleElement().asString().startsWith("a.md:1: [Semicolon]");
+    }
+
+    @Test
     void aSentenceHasTwentyFiveWordsAtMost() throws Exception {
         assertThat(check("a.md", "Short.\n" + WORDS.replaceFirst(" ", "\n") + ". " + WORDS.replaceFirst(" ", "\n")))
                 .filteredOn(finding -> finding.contains("SentenceLength"))

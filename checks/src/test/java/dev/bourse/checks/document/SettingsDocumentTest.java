@@ -123,7 +123,7 @@ class SettingsDocumentTest {
                                     + (processes.size() == 1 && byProcess.size() > 1 ? " " + processes.getFirst() : "");
                         })
                         .filter(text -> !text.isEmpty())
-                        .collect(Collectors.joining("; "));
+                        .collect(Collectors.joining(", "));
     }
 
     private static String code(String value) {

@@ -104,7 +104,7 @@ public record ClusterOptions(
         if (minimum < half) {
             settings.fault(
                     "cluster.minimum",
-                    "'" + minimum + "' is not allowed with cluster.size=" + size + "; allowed is " + half + " or more");
+                    "'" + minimum + "' is not allowed with cluster.size=" + size + ", allowed is " + half + " or more");
         }
         return joins ? new QuorumOptions(minimum, size) : new QuorumOptions(1, 0);
     }

@@ -48,7 +48,7 @@ final class ClusterXml {
                                     .lines()
                                     .findFirst()
                                     .orElse("")
-                            + "; compare it with the repository's cluster.xml",
+                            + ", compare it with the repository's cluster.xml",
                     invalid);
         } finally {
             if (!decided) {

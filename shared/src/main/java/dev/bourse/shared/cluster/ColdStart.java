@@ -120,7 +120,7 @@ final class ColdStart {
         } catch (IOException | IllegalArgumentException unreadable) {
             throw new StartFailure(
                     "log.folder: cannot continue from '" + folder + "': " + unreadable
-                            + "; repair the folder, or name an empty one to begin again",
+                            + ", repair the folder, or name an empty one to begin again",
                     unreadable);
         } finally {
             // A repeated attempt may hold the lock twice.

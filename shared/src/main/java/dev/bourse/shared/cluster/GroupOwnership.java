@@ -229,7 +229,7 @@ final class GroupOwnership {
                     return returnLease(partition, epoch);
                 })
                 .onFailure(failure -> LOG.warn(
-                        "{}: cannot return the lease of partition {}; another process can acquire it after this one has"
+                        "{}: cannot return the lease of partition {}, another process can acquire it after this one has"
                                 + " ended",
                         group,
                         partition,

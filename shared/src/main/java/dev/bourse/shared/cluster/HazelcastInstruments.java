@@ -104,7 +104,7 @@ final class HazelcastInstruments implements InstrumentRegistry {
                     }
                     if (present != null) {
                         throw new IllegalArgumentException("symbol: '" + draft.symbol()
-                                + "' is not allowed; allowed is a symbol that no other instrument has");
+                                + "' is not allowed, allowed is a symbol that no other instrument has");
                     }
                     return store(List.of(draft)).getFirst();
                 })

@@ -124,7 +124,7 @@ final class HazelcastOwnership implements Ownership {
     @Override
     public Future<Void> register(String group, PartitionOwner owner) {
         if (group.indexOf('/') >= 0) {
-            throw new IllegalArgumentException("group: '" + group + "' is not allowed; allowed is a word without /");
+            throw new IllegalArgumentException("group: '" + group + "' is not allowed, allowed is a word without /");
         }
         GroupOwnership share = new GroupOwnership(group, owner, view, () -> participantsOf(group), clock, telemetry);
         if (groups.putIfAbsent(group, share) != null) {

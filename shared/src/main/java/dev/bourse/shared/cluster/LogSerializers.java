@@ -39,7 +39,7 @@ final class LogSerializers {
     static void checkVersion(ObjectDataInput in) throws IOException {
         byte version = in.readByte();
         if (version != VERSION) {
-            throw new IOException("version " + version + " of the log format is not known; known is " + VERSION);
+            throw new IOException("version " + version + " of the log format is not known, known is " + VERSION);
         }
     }
 

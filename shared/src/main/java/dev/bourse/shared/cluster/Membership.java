@@ -124,7 +124,7 @@ public final class Membership {
                 .compose(agreed -> agreed == own
                         ? Future.succeededFuture()
                         : Future.failedFuture(new StartFailure("cluster.partitions is " + own + " here and " + agreed
-                                + " in the cluster; start this process with --cluster.partitions=" + agreed)));
+                                + " in the cluster, start this process with --cluster.partitions=" + agreed)));
     }
 
     /** Announces that this process leaves, hands over all partitions, then stops Vert.x and the Hazelcast member. */
@@ -178,7 +178,7 @@ public final class Membership {
             }
             throw new StartFailure(
                     "cannot start the cluster member: " + root.getMessage()
-                            + "; check --cluster.host, --cluster.port and cluster.xml",
+                            + ", check --cluster.host, --cluster.port and cluster.xml",
                     failure);
         }
     }

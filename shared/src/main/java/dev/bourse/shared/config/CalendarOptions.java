@@ -20,7 +20,7 @@ public record CalendarOptions(TradingCalendar calendar) {
             settings.fault(
                     "calendar",
                     "'" + text
-                            + "' is not allowed; allowed are continuous, us-equities, us-futures or a readable file");
+                            + "' is not allowed, allowed are continuous, us-equities, us-futures or a readable file");
         } catch (IllegalArgumentException notAllowed) {
             settings.fault("calendar", String.valueOf(notAllowed.getMessage()));
         }

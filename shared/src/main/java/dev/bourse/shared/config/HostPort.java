@@ -10,10 +10,10 @@ public record HostPort(String host, int port) {
     /** @throws IllegalArgumentException if the host is empty or the port out of range */
     public HostPort {
         if (host.isBlank()) {
-            throw new IllegalArgumentException("host: '' is not allowed; allowed is a name or an address");
+            throw new IllegalArgumentException("host: '' is not allowed, allowed is a name or an address");
         }
         if (port < 0 || port > 65535) {
-            throw new IllegalArgumentException("port: '" + port + "' is not allowed; allowed is 0 to 65535");
+            throw new IllegalArgumentException("port: '" + port + "' is not allowed, allowed is 0 to 65535");
         }
     }
 

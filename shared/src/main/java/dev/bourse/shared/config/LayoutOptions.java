@@ -25,7 +25,7 @@ public record LayoutOptions(StateLayout layout) {
         } catch (IllegalArgumentException notAllowed) {
             settings.fault(
                     "state.lookbacks",
-                    "'" + words + "' is not allowed; allowed are up to 8 ascending numbers from 2 to 10000");
+                    "'" + words + "' is not allowed, allowed are up to 8 ascending numbers from 2 to 10000");
             return List.of(DEFAULT_LOOKBACK);
         }
     }

@@ -36,13 +36,13 @@ public final class LocalSettings {
     public static Optional<String> refusal(String key, String value) {
         if (KEYS.contains(key) || SECTIONS.matcher(key).matches()) {
             return Optional.of(
-                    "is a setting of a single process; give it as an option, in the environment or in a file");
+                    "is a setting of a single process, give it as an option, in the environment or in a file");
         }
         boolean secret = SECRET_KEY.matcher(key).matches()
                 || PEM.matcher(value).matches()
                 || !(key.equals("log.levels") || SecretMask.text(value).equals(value));
         return secret
-                ? Optional.of("is or has a secret; give it in the environment or in a file that only its user can read")
+                ? Optional.of("is or has a secret, give it in the environment or in a file that only its user can read")
                 : Optional.empty();
     }
 }

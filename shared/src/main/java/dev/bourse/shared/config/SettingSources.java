@@ -177,7 +177,7 @@ public final class SettingSources {
             if (!declared.contains(key)) {
                 unknown.add("--" + key + " is not known"
                         + Spelling.nearest(key, declared)
-                                .map(nearest -> "; did you mean --" + nearest + "?")
+                                .map(nearest -> ", did you mean --" + nearest + "?")
                                 .orElse("; --help lists the settings"));
             }
         }
@@ -208,7 +208,7 @@ public final class SettingSources {
 
     private static String suggestion(String key, Collection<String> known) {
         return Spelling.nearest(key, known)
-                .map(nearest -> "; did you mean " + nearest + "?")
+                .map(nearest -> ", did you mean " + nearest + "?")
                 .orElse("");
     }
 
@@ -227,7 +227,7 @@ public final class SettingSources {
         for (int i = 0; i < given.size(); i++) {
             String argument = given.get(i);
             if (!argument.startsWith("--") || argument.length() == 2) {
-                faults.add("'" + SecretMask.text(argument) + "' is not an option; options look like --web.port=8080");
+                faults.add("'" + SecretMask.text(argument) + "' is not an option, options look like --web.port=8080");
                 continue;
             }
             int equals = argument.indexOf('=');
@@ -239,7 +239,7 @@ public final class SettingSources {
                 value = given.get(++i);
             }
             if (arguments.put(key, value) != null) {
-                faults.add("--" + key + " is given twice; give it once");
+                faults.add("--" + key + " is given twice, give it once");
             }
         }
     }
@@ -250,7 +250,7 @@ public final class SettingSources {
             @Override
             public synchronized Object put(Object key, Object value) {
                 if (containsKey(key)) {
-                    faults.add(key + " is given twice in " + name + "; give it once");
+                    faults.add(key + " is given twice in " + name + ", give it once");
                 }
                 return super.put(key, value);
             }
@@ -261,7 +261,7 @@ public final class SettingSources {
         } catch (MalformedInputException | IllegalArgumentException notProperties) {
             faults.add("--config " + name + ": is not a properties file in UTF-8 (" + notProperties.getMessage() + ")");
         } catch (IOException unreadable) {
-            faults.add("--config " + name + ": cannot be read; give a properties file that exists");
+            faults.add("--config " + name + ": cannot be read, give a properties file that exists");
         }
     }
 }

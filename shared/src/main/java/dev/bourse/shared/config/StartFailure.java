@@ -16,12 +16,12 @@ public final class StartFailure extends RuntimeException {
     public static StartFailure cannotListen(String setting, String host, int port, Throwable cause) {
         if (!String.valueOf(cause.getMessage()).contains("in use")) {
             return new StartFailure(
-                    "cannot listen on port " + port + " of " + host + ": " + cause.getMessage() + "; check " + setting
+                    "cannot listen on port " + port + " of " + host + ": " + cause.getMessage() + ", check " + setting
                             + " and its host, also in './bourse config get'",
                     cause);
         }
         return new StartFailure(
-                "port " + port + " on " + host + " is taken; end what listens there or choose another with --" + setting
+                "port " + port + " on " + host + " is taken, end what listens there or choose another with --" + setting
                         + "=PORT",
                 cause);
     }

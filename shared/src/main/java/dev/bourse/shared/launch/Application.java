@@ -169,7 +169,7 @@ public final class Application {
         });
         long millis = ManagementFactory.getRuntimeMXBean().getUptime();
         String management = process.managementAddress().orElse("-");
-        log.info("up after {} ms; management at http://{}", millis, management);
+        log.info("up after {} ms, management at http://{}", millis, management);
         if (!options.logging().console()) {
             out.println("Bourse is up after " + millis + " ms. Press Ctrl-C to end it.");
         }
@@ -195,7 +195,7 @@ public final class Application {
             return String.valueOf(cause.getMessage());
         }
         log.error("cannot start the process", cause);
-        return "cannot start: " + String.valueOf(cause).lines().findFirst().orElse("") + "; the log has the details";
+        return "cannot start: " + String.valueOf(cause).lines().findFirst().orElse("") + ", the log has the details";
     }
 
     /** Stops this process if the supervisor requests it or has ended. */

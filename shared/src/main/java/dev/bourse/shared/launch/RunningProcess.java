@@ -189,7 +189,7 @@ final class RunningProcess {
             return Future.failedFuture("this process is not a member of the cluster");
         }
         LOG.info(
-                "joined the cluster {} as {}; management at http://{}",
+                "joined the cluster {} as {}, management at http://{}",
                 membership.node().hazelcast().getConfig().getClusterName(),
                 membership.node().name(),
                 managementAddress().orElse("-"));

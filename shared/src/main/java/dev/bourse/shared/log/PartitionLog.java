@@ -172,7 +172,7 @@ public final class PartitionLog {
         try {
             byte version = in.get();
             if (version != VERSION) {
-                throw new IllegalArgumentException("log version " + version + " is not known; known is " + VERSION);
+                throw new IllegalArgumentException("log version " + version + " is not known, known is " + VERSION);
             }
             PartitionLog log = new PartitionLog();
             log.epoch = in.getLong();

@@ -46,7 +46,7 @@ public final class BatchCodec {
         byte kind = in.get();
         byte version = in.get();
         if (version != VERSION) {
-            throw new IllegalArgumentException("batch version " + version + " is not known; known is " + VERSION);
+            throw new IllegalArgumentException("batch version " + version + " is not known, known is " + VERSION);
         }
         BatchHeader header =
                 new BatchHeader(in.getInt(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
@@ -60,7 +60,7 @@ public final class BatchCodec {
                 case STATES -> decodeStates(in, header, size);
                 case SIGNALS -> decodeSignals(in, header, size);
                 default ->
-                    throw new IllegalArgumentException("batch kind " + kind + " is not known; known are 1, 2, 3");
+                    throw new IllegalArgumentException("batch kind " + kind + " is not known, known are 1, 2, 3");
             };
         } catch (BufferUnderflowException truncated) {
             throw new IllegalArgumentException("a batch of " + size + " is cut short", truncated);
@@ -238,7 +238,7 @@ public final class BatchCodec {
     private static byte[] utf8(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > 0xffff) {
-            throw new IllegalArgumentException("a text of " + bytes.length + " bytes is too long; allowed are 65535");
+            throw new IllegalArgumentException("a text of " + bytes.length + " bytes is too long, allowed are 65535");
         }
         return bytes;
     }

@@ -57,7 +57,7 @@ public record ChildProcess(Process process, CompletableFuture<Void> logged) {
         if (!command.redirectInput().equals(ProcessBuilder.Redirect.PIPE)) {
             throw new IllegalArgumentException(
                     "the input of " + command.command().getFirst() + " is " + command.redirectInput()
-                            + "; allowed is a pipe, by which a child notices the end of its parent");
+                            + ", allowed is a pipe, by which a child notices the end of its parent");
         }
         return command.start();
     }

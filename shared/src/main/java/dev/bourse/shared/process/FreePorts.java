@@ -41,7 +41,7 @@ public final class FreePorts {
      */
     public static int firstOf(int count) {
         if (count < 1 || count > BLOCK) {
-            throw new IllegalArgumentException("count: " + count + " is not allowed; allowed is 1 to " + BLOCK);
+            throw new IllegalArgumentException("count: " + count + " is not allowed, allowed is 1 to " + BLOCK);
         }
         for (int i = 0; i < TRIES; i++) {
             int first = FIRST + ThreadLocalRandom.current().nextInt(BLOCKS) * BLOCK;

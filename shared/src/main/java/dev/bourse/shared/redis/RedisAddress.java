@@ -52,7 +52,7 @@ public record RedisAddress(List<HostPort> servers, String master, String user, S
             try {
                 return Optional.of(parse(url));
             } catch (IllegalArgumentException notAllowed) {
-                settings.fault(KEY, "is not valid; " + ALLOWED);
+                settings.fault(KEY, "is not valid, " + ALLOWED);
                 return Optional.empty();
             }
         });

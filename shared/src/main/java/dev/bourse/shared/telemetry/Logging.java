@@ -104,7 +104,7 @@ public final class Logging {
         appender.setEncoder(encoder(context, options.format()));
         appender.start();
         if (!appender.isStarted()) {
-            throw new StartFailure("the log " + file + " cannot be written; choose another with --log.file=FILE");
+            throw new StartFailure("the log " + file + " cannot be written, choose another with --log.file=FILE");
         }
         return appender;
     }

@@ -129,7 +129,7 @@ class OwnershipIT {
         try (TestNode first = cluster.start("state")) {
             assertThat(Assertions.catchThrowable(
                             () -> cluster.with("cluster.partitions", "32").start("state")))
-                    .hasMessage("cluster.partitions is 32 here and 64 in the cluster; start this process with"
+                    .hasMessage("cluster.partitions is 32 here and 64 in the cluster, start this process with"
                             + " --cluster.partitions=64");
             assertThat(first.node().partitions().count()).isEqualTo(64);
         }

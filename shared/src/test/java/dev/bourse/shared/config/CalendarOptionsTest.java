@@ -25,7 +25,7 @@ class CalendarOptionsTest {
         Settings settings = Settings.of(Map.of("calendar", "us-stocks"));
         assertThat(CalendarOptions.from(settings).calendar()).isEqualTo(TradingCalendar.of("continuous"));
         assertThat(settings.faults())
-                .containsExactly("calendar: 'us-stocks' is not allowed; allowed are continuous, us-equities,"
+                .containsExactly("calendar: 'us-stocks' is not allowed, allowed are continuous, us-equities,"
                         + " us-futures or a readable file");
     }
 

@@ -34,7 +34,7 @@ class LiveSettingsTest {
         settings.follow(read -> read.text("log.level", "info"), levels::add);
 
         assertThat(settings.live().apply(Map.of(RATE, "-1", "log.level", "debug")))
-                .containsExactly("participants.rate: '-1' (configuration in Redis) is not allowed; allowed is a whole"
+                .containsExactly("participants.rate: '-1' (configuration in Redis) is not allowed, allowed is a whole"
                         + " number from 0 to 1000");
         assertThat(rates).isEmpty();
         assertThat(levels).isEmpty();

@@ -86,16 +86,16 @@ class SettingsTest {
 
         assertThat(settings.faults())
                 .containsExactly(
-                        "a.int: '11' (--a.int) is not allowed; allowed is a whole number from 1 to 10",
-                        "a.text: 'ten' (--a.text) is not allowed; allowed is a whole number from 1 to 10",
-                        "a.wait: '5' (--a.wait) is not allowed; allowed is a time from 0ms to 2m with its unit (ms, s,"
+                        "a.int: '11' (--a.int) is not allowed, allowed is a whole number from 1 to 10",
+                        "a.text: 'ten' (--a.text) is not allowed, allowed is a whole number from 1 to 10",
+                        "a.wait: '5' (--a.wait) is not allowed, allowed is a time from 0ms to 2m with its unit (ms, s,"
                                 + " m, h, d)",
-                        "a.colour: 'green' (--a.colour) is not allowed; allowed is one of dark-red, blue",
-                        "a.address: 'nowhere' (--a.address) is not allowed; allowed is host:port with a port from 0 to"
+                        "a.colour: 'green' (--a.colour) is not allowed, allowed is one of dark-red, blue",
+                        "a.address: 'nowhere' (--a.address) is not allowed, allowed is host:port with a port from 0 to"
                                 + " 65535",
-                        "a.flag: 'yes' (--a.flag) is not allowed; allowed is true or false",
+                        "a.flag: 'yes' (--a.flag) is not allowed, allowed is true or false",
                         "a.file: '" + folder.resolve("absent")
-                                + "' (--a.file) is not allowed; allowed is a file that exists and can be read",
+                                + "' (--a.file) is not allowed, allowed is a file that exists and can be read",
                         "a.int: does not go with a.text");
     }
 
@@ -110,11 +110,11 @@ class SettingsTest {
 
         assertThat(settings.faults())
                 .containsExactly(
-                        "--web.prot is not known; did you mean --web.port?",
+                        "--web.prot is not known, did you mean --web.port?",
                         "--verbose is not known; --help lists the settings",
-                        "web.hots in " + file + " is not known; did you mean web.host?",
+                        "web.hots in " + file + " is not known, did you mean web.host?",
                         "zzz in " + file + " is not known",
-                        "environment variable BOURSE_WEB_PROT is not known; did you mean BOURSE_WEB_PORT?");
+                        "environment variable BOURSE_WEB_PROT is not known, did you mean BOURSE_WEB_PORT?");
     }
 
     @Test
@@ -140,10 +140,10 @@ class SettingsTest {
 
         assertThat(twice.faults())
                 .containsExactly(
-                        "--web.port is given twice; give it once",
-                        "web.port is given twice in " + file + "; give it once");
+                        "--web.port is given twice, give it once",
+                        "web.port is given twice in " + file + ", give it once");
         assertThat(absent.faults())
-                .containsExactly("--config /nowhere/at.all: cannot be read; give a properties file that exists");
+                .containsExactly("--config /nowhere/at.all: cannot be read, give a properties file that exists");
     }
 
     @Test

@@ -30,10 +30,10 @@ class ApplicationTest {
         assertThat(code).isEqualTo(1);
         assertThat(lines(err))
                 .containsExactly(
-                        "bourse: 'extra' is not an option; options look like --web.port=8080",
-                        "bourse: cluster.partitions: '0' (--cluster.partitions) is not allowed; allowed is a whole"
+                        "bourse: 'extra' is not an option, options look like --web.port=8080",
+                        "bourse: cluster.partitions: '0' (--cluster.partitions) is not allowed, allowed is a whole"
                                 + " number from 1 to 4096",
-                        "bourse: --state.sise is not known; did you mean --state.size?");
+                        "bourse: --state.sise is not known, did you mean --state.size?");
     }
 
     @Test
@@ -57,7 +57,7 @@ class ApplicationTest {
 
             assertThat(code).isEqualTo(1);
             assertThat(lines(err))
-                    .containsExactly("bourse: port " + taken.getLocalPort() + " on 127.0.0.1 is taken; end what listens"
+                    .containsExactly("bourse: port " + taken.getLocalPort() + " on 127.0.0.1 is taken, end what listens"
                             + " there or choose another with --management.port=PORT");
         }
     }
@@ -77,7 +77,7 @@ class ApplicationTest {
         assertThat(run(Map.of(), "--log.console=false", "--log.file=" + file)).isEqualTo(1);
 
         assertThat(lines(err))
-                .containsExactly("bourse: the log " + file + " cannot be written; choose another with --log.file=FILE");
+                .containsExactly("bourse: the log " + file + " cannot be written, choose another with --log.file=FILE");
     }
 
     @Test
@@ -98,7 +98,7 @@ class ApplicationTest {
                 Map.of("BOURSE_STATE_SIZE", "13"), "--cluster.join=false", "--log.level=off", "--management.port=0");
 
         assertThat(code).isEqualTo(1);
-        assertThat(lines(err)).containsExactly("bourse: 13 brings bad luck; choose another state.size");
+        assertThat(lines(err)).containsExactly("bourse: 13 brings bad luck, choose another state.size");
     }
 
     private int run(Map<String, String> environment, String... arguments) {
@@ -128,7 +128,7 @@ class ApplicationTest {
         public Future<?> deploy(Node node, Settings settings) {
             int size = settings.integer("state.size", 10, 1, 100);
             return size == 13
-                    ? Future.failedFuture(new StartFailure("13 brings bad luck; choose another state.size"))
+                    ? Future.failedFuture(new StartFailure("13 brings bad luck, choose another state.size"))
                     : Future.succeededFuture();
         }
     }

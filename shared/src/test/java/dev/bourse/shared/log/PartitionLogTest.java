@@ -140,7 +140,7 @@ class PartitionLogTest {
         assertThatThrownBy(() -> PartitionLog.of(Arrays.copyOf(bytes, bytes.length - 1)))
                 .hasMessage("a log of " + (bytes.length - 1) + " bytes is cut short");
         bytes[0] = 9;
-        assertThatThrownBy(() -> PartitionLog.of(bytes)).hasMessage("log version 9 is not known; known is 1");
+        assertThatThrownBy(() -> PartitionLog.of(bytes)).hasMessage("log version 9 is not known, known is 1");
     }
 
     /** Two writers, the first of which is outdated. Answers are lost and calls are repeated. */

@@ -57,9 +57,9 @@ class BatchCodecTest {
         byte[] kind = BatchCodec.encode(new SignalBatch(HEADER, List.of()));
         kind[0] = 9;
         assertThatThrownBy(() -> BatchCodec.decode(ByteBuffer.wrap(version)))
-                .hasMessage("batch version 1 is not known; known is 2");
+                .hasMessage("batch version 1 is not known, known is 2");
         assertThatThrownBy(() -> BatchCodec.decode(ByteBuffer.wrap(kind)))
-                .hasMessage("batch kind 9 is not known; known are 1, 2, 3");
+                .hasMessage("batch kind 9 is not known, known are 1, 2, 3");
     }
 
     private static BatchHeader header(Random random) {

@@ -83,7 +83,7 @@ final class Engines implements AutoCloseable {
             return new RotatingLog("classification-log", log.file(), log.bytes(), log.kept(), log.queue());
         } catch (IOException unwritable) {
             throw new StartFailure(
-                    log.file() + " cannot be written; name another file with --classification.log-file", unwritable);
+                    log.file() + " cannot be written, name another file with --classification.log-file", unwritable);
         }
     }
 

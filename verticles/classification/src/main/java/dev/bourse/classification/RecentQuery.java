@@ -47,6 +47,6 @@ record RecentQuery(
 
     private static IllegalArgumentException rejection(JsonObject query, String field, String allowed) {
         return new IllegalArgumentException(
-                field + ": '" + query.getValue(field) + "' is not allowed; allowed is " + allowed);
+                field + ": '" + query.getValue(field) + "' is not allowed, allowed is " + allowed);
     }
 }

@@ -116,16 +116,16 @@ class ClassificationGroupIT {
                         stage.rejection(recent().put("instrument", -1)),
                         stage.rejection(recent().put("engine", 7))))
                 .containsExactly(
-                        "400 op: 'null' is not allowed; allowed is recent or explain",
-                        "400 op: 'guess' is not allowed; allowed is recent or explain",
-                        "400 limit: '0' is not allowed; allowed is 1 to 10000",
-                        "400 limit: '10001' is not allowed; allowed is 1 to 10000",
-                        "400 limit: 'many' is not allowed; allowed is 1 to 10000",
-                        "400 instrument: 'ACME' is not allowed; allowed is the id of an instrument, a whole number"
+                        "400 op: 'null' is not allowed, allowed is recent or explain",
+                        "400 op: 'guess' is not allowed, allowed is recent or explain",
+                        "400 limit: '0' is not allowed, allowed is 1 to 10000",
+                        "400 limit: '10001' is not allowed, allowed is 1 to 10000",
+                        "400 limit: 'many' is not allowed, allowed is 1 to 10000",
+                        "400 instrument: 'ACME' is not allowed, allowed is the id of an instrument, a whole number"
                                 + " from 0",
-                        "400 instrument: '-1' is not allowed; allowed is the id of an instrument, a whole number"
+                        "400 instrument: '-1' is not allowed, allowed is the id of an instrument, a whole number"
                                 + " from 0",
-                        "400 engine: '7' is not allowed; allowed is the id of an engine, a text");
+                        "400 engine: '7' is not allowed, allowed is the id of an engine, a text");
     }
 
     @Test
@@ -186,7 +186,7 @@ class ClassificationGroupIT {
     void theStartFailsIfTheStatesLackTheLookbackOfAnEngine() {
         assertThatThrownBy(() -> deploy("classification.engines", "range", "state.lookbacks", "30,50"))
                 .isInstanceOf(StartFailure.class)
-                .hasMessage("engine 'range' needs the lookback 20, and the states have [30, 50]; add it to"
+                .hasMessage("engine 'range' needs the lookback 20, and the states have [30, 50], add it to"
                         + " state.lookbacks");
     }
 
@@ -200,7 +200,7 @@ class ClassificationGroupIT {
                         taken.resolve("below").toString()))
                 .isInstanceOf(StartFailure.class)
                 .hasMessage(taken.resolve("below")
-                        + " cannot be written; name another file with --classification.log-file");
+                        + " cannot be written, name another file with --classification.log-file");
     }
 
     private Instrument add(String symbol) {

@@ -131,6 +131,6 @@ final class Recorders {
         }
         channel.close();
         throw new StartFailure("history.folder: another process records to '" + file.getParent()
-                + "'; stop it, or use another folder");
+                + "', stop it, or use another folder");
     }
 }

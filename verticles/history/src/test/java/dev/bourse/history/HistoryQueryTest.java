@@ -326,6 +326,6 @@ class HistoryQueryTest {
                                 second, new CsvRows(new StringBuilder())));
 
         assertEquals(QueryException.Reason.TOO_EXPENSIVE, refused.reason());
-        assertEquals("the query took longer than 1 s; select fewer days or symbols", refused.getMessage());
+        assertEquals("the query took longer than 1 s, select fewer days or symbols", refused.getMessage());
     }
 }

@@ -30,7 +30,7 @@ class FatJarIT {
         assertThat(result.out()).isEmpty();
         assertThat(result.err())
                 .containsExactly(
-                        "bourse: needs Java 25, this is Java 17 at /usr/lib/jvm/java-17-openjdk-amd64; set JAVA_HOME"
+                        "bourse: needs Java 25, this is Java 17 at /usr/lib/jvm/java-17-openjdk-amd64, set JAVA_HOME"
                                 + " to a JDK 25 or start it through ./bourse");
     }
 
@@ -39,7 +39,7 @@ class FatJarIT {
         Command.Result result = jar("--cluster.nmae=x");
 
         assertThat(result.code()).isEqualTo(1);
-        assertThat(result.err()).containsExactly("bourse: --cluster.nmae is not known; did you mean --cluster.name?");
+        assertThat(result.err()).containsExactly("bourse: --cluster.nmae is not known, did you mean --cluster.name?");
     }
 
     @Test
@@ -53,7 +53,7 @@ class FatJarIT {
 
             assertThat(result.code()).isEqualTo(1);
             assertThat(result.err())
-                    .containsExactly("bourse: port " + taken.getLocalPort() + " on 127.0.0.1 is taken; end what listens"
+                    .containsExactly("bourse: port " + taken.getLocalPort() + " on 127.0.0.1 is taken, end what listens"
                             + " there or choose another with --management.port=PORT");
         }
     }

@@ -46,17 +46,17 @@ class ScriptIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        rnu              | 'rnu' is not a command; './bourse help' lists them
+        rnu              | 'rnu' is not a command, './bourse help' lists them
         start            | start needs a group after it: all data state classification web exchange marketdata \
         analytics history gateway fix reporting
-        start dta        | 'dta' is not a group; there are: data state classification web exchange marketdata \
+        start dta        | 'dta' is not a group, there are: data state classification web exchange marketdata \
         analytics history gateway fix reporting
         run --feed       | --feed needs a file after it
-        run --feed=/no/x | the feed '/no/x' is no file that can be read; check its name
-        analyse          | analyse needs a file after it; './bourse help' shows how
-        match /no/x      | the file of commands '/no/x' is no file that can be read; check its name
-        replay /no/x     | the journal '/no/x' is no file that can be read; check its name
-        format --chekc   | format has one option, --check; '--chekc' is none
+        run --feed=/no/x | the feed '/no/x' is no file that can be read, check its name
+        analyse          | analyse needs a file after it, './bourse help' shows how
+        match /no/x      | the file of commands '/no/x' is no file that can be read, check its name
+        replay /no/x     | the journal '/no/x' is no file that can be read, check its name
+        format --chekc   | format has one option, --check, '--chekc' is none
         test --covrage   | test has one option, --coverage; '--covrage' is none
         """)
     void errorsAreReportedInOneLineWithExitCode1(String arguments, String line) throws Exception {

@@ -68,7 +68,7 @@ final class StateQueries {
                     message.fail(
                             400,
                             "op: '" + query.getString("op")
-                                    + "' is not allowed; allowed are latest, bars, state and closes");
+                                    + "' is not allowed, allowed are latest, bars, state and closes");
             }
         } catch (Rejection rejection) {
             message.fail(rejection.code(), rejection.getMessage());
@@ -84,12 +84,12 @@ final class StateQueries {
         BarSize size = size(query.getString("period", ""));
         int limit = query.getInteger("limit", 300);
         if (limit < 1 || limit > MAX_BARS) {
-            throw new Rejection(400, "limit: '" + limit + "' is not allowed; allowed is 1 to " + MAX_BARS);
+            throw new Rejection(400, "limit: '" + limit + "' is not allowed, allowed is 1 to " + MAX_BARS);
         }
         List<Bar> bars = state.bars()
                 .newest(size, limit)
                 .orElseThrow(() ->
-                        new Rejection(400, "period: '" + size + "' is not computed; add it to the setting state.bars"));
+                        new Rejection(400, "period: '" + size + "' is not computed, add it to the setting state.bars"));
         return new JsonObject().put("bars", BarJson.encode(bars));
     }
 
@@ -165,7 +165,7 @@ final class StateQueries {
     private InstrumentState state(JsonObject query) {
         Integer id = query.getInteger("instrument");
         if (id == null) {
-            throw new Rejection(400, "instrument is missing; allowed is the id of an instrument");
+            throw new Rejection(400, "instrument is missing, allowed is the id of an instrument");
         }
         return partition
                 .find(id)

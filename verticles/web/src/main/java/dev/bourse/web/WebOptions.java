@@ -84,7 +84,7 @@ public record WebOptions(
                             origin -> upstreams.put(upstream, origin),
                             () -> text.ifPresent(wrong -> settings.fault(
                                     upstream.setting(),
-                                    "'" + wrong + "' is not allowed; allowed is scheme, host and port, such as"
+                                    "'" + wrong + "' is not allowed, allowed is scheme, host and port, such as"
                                             + " http://127.0.0.1:8090")));
         }
         return upstreams;

@@ -166,18 +166,18 @@ class BridgeIT {
         JsonObject rows = JsonObject.of("id", 1, "sort", "symbol", "offset", 0, "limit", 201);
         browser.request("view", new JsonObject().put("windows", JsonArray.of(rows)), "a");
         assertThat(browser.reply("a").getString("message"))
-                .isEqualTo("limit: '201' is not allowed; allowed is a whole number from 0 to 200");
+                .isEqualTo("limit: '201' is not allowed, allowed is a whole number from 0 to 200");
         browser.request(
                 "view",
                 new JsonObject()
                         .put("windows", JsonArray.of(rows.put("limit", 1).put("sort", "luck"))),
                 "b");
         assertThat(browser.reply("b").getString("message"))
-                .isEqualTo("sort: 'luck' is not allowed; allowed is one of symbol, last, change, volume, time");
+                .isEqualTo("sort: 'luck' is not allowed, allowed is one of symbol, last, change, volume, time");
         browser.request("jump", new JsonObject(), "c");
         JsonObject refusal = browser.reply("c");
         assertThat(refusal.getString("message"))
-                .isEqualTo("op: 'jump' is not allowed; allowed is one of view, acknowledge");
+                .isEqualTo("op: 'jump' is not allowed, allowed is one of view, acknowledge");
         assertThat(refusal.getInteger("failureCode")).isEqualTo(400);
         JsonObject chart = JsonObject.of("id", 1, "symbol", "S00001", "period", "often");
         browser.request("view", JsonObject.of("charts", JsonArray.of(chart, chart)), "d");

@@ -20,7 +20,7 @@ public sealed interface ChangeResult {
         /** One sentence for the user. */
         public String message() {
             return "the configuration has version " + version + ", not " + expected
-                    + "; look at the new values and try again";
+                    + ", look at the new values and try again";
         }
     }
 }

@@ -133,7 +133,7 @@ public final class ConfigurationService {
             Map<String, Optional<String>> changes, String author, OptionalLong expected, int tries) {
         return tries > 0
                 ? change(changes, author, expected, tries - 1)
-                : Future.failedFuture("the configuration changes all the time; try again");
+                : Future.failedFuture("the configuration changes all the time, try again");
     }
 
     /** Removes the changes that need no review: unknown keys, and those that must be local. Returns their faults. */
@@ -152,8 +152,8 @@ public final class ConfigurationService {
             // Other releases may have left it, so it can be removed.
             return value.map(given -> key + " is not known"
                     + Spelling.nearest(key, Setting.keys())
-                            .map(nearest -> "; did you mean " + nearest + "?")
-                            .orElse("; docs/settings.md lists the settings"));
+                            .map(nearest -> ", did you mean " + nearest + "?")
+                            .orElse(", docs/settings.md lists the settings"));
         }
         return value.flatMap(text -> LocalSettings.refusal(key, text)).map(reason -> key + " " + reason);
     }
@@ -174,7 +174,7 @@ public final class ConfigurationService {
         changed.stream()
                 .filter(key -> set.contains(key) && !known.contains(key))
                 .sorted()
-                .forEach(key -> faults.add(key + " cannot be checked, because no running process reads it;"
+                .forEach(key -> faults.add(key + " cannot be checked, because no running process reads it,"
                         + " start one, or use './bourse config set'"));
         return List.copyOf(faults);
     }

@@ -207,7 +207,7 @@ public final class ProcessConfiguration {
                 "using version {} of the configuration, changed: {}{}",
                 next.version(),
                 new TreeSet<>(review.live()),
-                later.isEmpty() ? "" : "; takes effect at the next start: " + later);
+                later.isEmpty() ? "" : ", takes effect at the next start: " + later);
     }
 
     static Set<String> changed(Map<String, String> before, Map<String, String> after) {

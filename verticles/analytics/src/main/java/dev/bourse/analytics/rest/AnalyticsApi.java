@@ -66,7 +66,7 @@ public final class AnalyticsApi {
         if (role != Role.OPERATOR && role != Role.AUDITOR) {
             throw Problem.of(
                     ErrorCode.NOT_ALLOWED,
-                    "The role " + role.word() + " may not make this call; allowed are operator and auditor");
+                    "The role " + role.word() + " may not make this call, allowed are operator and auditor");
         }
     }
 

@@ -62,7 +62,7 @@ abstract class ConfiguredEngine<S> implements Engine {
     final void requireLookback(int lookback, StateLayout layout) {
         if (layout.column(lookback, LookbackField.MAXIMUM) < 0) {
             throw new IllegalArgumentException("engine '" + id + "' needs the lookback " + lookback
-                    + ", and the states have " + layout.lookbacks() + "; add it to state.lookbacks");
+                    + ", and the states have " + layout.lookbacks() + ", add it to state.lookbacks");
         }
     }
 

@@ -144,7 +144,7 @@ public record ClassificationCheckpoint(
             int version = in.getInt();
             if (version != VERSION) {
                 throw new IllegalArgumentException(
-                        "checkpoint version " + version + " is not known; known is " + VERSION);
+                        "checkpoint version " + version + " is not known, known is " + VERSION);
             }
             long watermark = in.getLong();
             EngineIdentity[] engines = new EngineIdentity[in.getInt()];

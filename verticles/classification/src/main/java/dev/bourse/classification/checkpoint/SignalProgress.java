@@ -39,7 +39,7 @@ public record SignalProgress(long cheap, long heavy) {
         byte version = in.get();
         if (version != VERSION) {
             throw new IllegalArgumentException(
-                    "signal progress version " + version + " is not known; known is " + VERSION);
+                    "signal progress version " + version + " is not known, known is " + VERSION);
         }
         try {
             return new SignalProgress(in.getLong(), in.getLong());

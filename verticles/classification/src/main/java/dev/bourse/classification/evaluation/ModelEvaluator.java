@@ -47,7 +47,7 @@ public final class ModelEvaluator implements BatchEngine {
                 .toList();
         if (!restingClass().isEmpty() && !classes().contains(restingClass())) {
             throw new IllegalArgumentException(
-                    "the property 'resting' is '" + restingClass() + "'; allowed are " + String.join(", ", classes()));
+                    "the property 'resting' is '" + restingClass() + "', allowed are " + String.join(", ", classes()));
         }
     }
 

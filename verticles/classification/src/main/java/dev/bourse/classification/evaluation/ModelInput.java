@@ -65,9 +65,9 @@ record ModelInput(String name, Optional<String> symbol, String column) {
         }
         StateColumns columns = new StateColumns(layout);
         StateColumns.Column found = columns.find(column)
-                .orElseThrow(() -> new IllegalArgumentException("the input '" + name + "' is not allowed; allowed are "
+                .orElseThrow(() -> new IllegalArgumentException("the input '" + name + "' is not allowed, allowed are "
                         + PHASE + " and the columns of the states, " + names(columns)
-                        + "; the setting state.indicators adds columns"));
+                        + ", the setting state.indicators adds columns"));
         return new Bound(name, symbol.map(symbols::indexOf).orElse(-1), found.index(), found.unit());
     }
 

@@ -85,7 +85,7 @@ public final class EngineLoader {
         EngineFactory factory = factories.get(id);
         if (factory == null) {
             throw new IllegalArgumentException(
-                    "engines: '" + id + "' is not allowed; allowed are " + String.join(", ", factories.keySet()));
+                    "engines: '" + id + "' is not allowed, allowed are " + String.join(", ", factories.keySet()));
         }
         return factory;
     }

@@ -65,13 +65,13 @@ public final class PythonModel implements Model {
     public static PythonModel open(String engine, Path file, PythonOptions options, Clock clock, Runnable restarted) {
         if (!options.allowed()) {
             throw new IllegalArgumentException(
-                    "it is a program, and this process runs none from Redis; start it with --" + PythonOptions.ALLOWED
+                    "it is a program, and this process runs none from Redis, start it with --" + PythonOptions.ALLOWED
                             + "=true if you trust all users of Redis");
         }
         try {
             if (Files.size(file) > MAX_SOURCE_BYTES) {
                 throw new IllegalArgumentException(
-                        "the program has " + Files.size(file) + " bytes; allowed are " + MAX_SOURCE_BYTES);
+                        "the program has " + Files.size(file) + " bytes, allowed are " + MAX_SOURCE_BYTES);
             }
             return new PythonModel(engine, Files.readString(file), options, clock, restarted);
         } catch (IOException failed) {

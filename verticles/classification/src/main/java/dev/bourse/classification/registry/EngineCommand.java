@@ -76,7 +76,7 @@ public final class EngineCommand {
         Optional<RedisAddress> address = RedisAddress.fromCommand(settings);
         if (address.isEmpty() && CommandFaults.of(settings).isEmpty()) {
             settings.fault(
-                    "redis.url", "is not set; name the Redis of the cluster, or use the folder of './bourse run'");
+                    "redis.url", "is not set, name the Redis of the cluster, or use the folder of './bourse run'");
         }
         List<String> faults = CommandFaults.of(settings);
         if (!faults.isEmpty()) {
@@ -124,13 +124,13 @@ public final class EngineCommand {
     private int put(String id, Path file) throws IOException {
         if (!ID.matcher(id).matches()) {
             throw new IllegalArgumentException("the id '" + id
-                    + "' is not allowed; allowed are up to 32 small letters, digits and hyphens, a letter first");
+                    + "' is not allowed, allowed are up to 32 small letters, digits and hyphens, a letter first");
         }
         if (!Files.isRegularFile(file)) {
-            throw new IllegalArgumentException(file + " is no file with a payload; check its name");
+            throw new IllegalArgumentException(file + " is no file with a payload, check its name");
         }
         if (Files.size(file) == 0) {
-            throw new IllegalArgumentException(file + " is empty; allowed is a file with a payload");
+            throw new IllegalArgumentException(file + " is empty, allowed is a file with a payload");
         }
         EngineVersion version = read(id, file);
         try (FileChannel channel = FileChannel.open(file)) {
@@ -151,7 +151,7 @@ public final class EngineCommand {
     private EngineVersion read(String id, Path file) throws IOException {
         EngineLoader factories = EngineLoader.fromClassPath();
         if (factories.knows(id) && PayloadLoader.isPython(file)) {
-            throw new IllegalArgumentException("the id '" + id + "' belongs to a Java engine; choose another one");
+            throw new IllegalArgumentException("the id '" + id + "' belongs to a Java engine, choose another one");
         }
         PayloadLoader loader = new PayloadLoader(
                 factories, () -> Universe.EMPTY, TradingCalendar.of(TradingCalendar.CONTINUOUS), python, () -> {});
@@ -204,8 +204,8 @@ public final class EngineCommand {
     private void print(String which, EngineVersion version) {
         out.println(which + "  version " + version.name() + ", " + size(version) + ", sha-256 " + version.sha256());
         out.println("          classes " + String.join(", ", version.classes())
-                + (version.restingClass().isEmpty() ? "" : "; normal class " + version.restingClass())
-                + (version.market().isEmpty() ? "" : "; needs " + String.join(", ", version.market())));
+                + (version.restingClass().isEmpty() ? "" : ", normal class " + version.restingClass())
+                + (version.market().isEmpty() ? "" : ", needs " + String.join(", ", version.market())));
     }
 
     private int remove(String id) {

@@ -204,7 +204,7 @@ public final class EngineRegistry {
             if (bytes.length() != Math.min(CHUNK_BYTES, version.bytes() - offset)) {
                 return Future.failedFuture(
                         new IllegalArgumentException("the payload of " + version + " is damaged in Redis: chunk "
-                                + field + " has " + bytes.length() + " bytes; store it again"));
+                                + field + " has " + bytes.length() + " bytes, store it again"));
             }
             return target.write(bytes).compose(written -> read(version, offset + bytes.length(), target));
         });

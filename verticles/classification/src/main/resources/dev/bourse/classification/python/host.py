@@ -52,12 +52,12 @@ class Engine:
         if not callable(self.classify):
             raise ValueError("the function classify(state) is missing")
         if len(set(self.classes)) < max(2, len(self.classes)):
-            raise ValueError(f"CLASSES is {self.classes}; allowed are two or more different names")
+            raise ValueError(f"CLASSES is {self.classes}, allowed are two or more different names")
         if self.resting and self.resting not in self.classes:
-            raise ValueError(f"RESTING is {self.resting!r}; allowed are {self.classes}")
+            raise ValueError(f"RESTING is {self.resting!r}, allowed are {self.classes}")
         for name in [*self.classes, self.version]:
             if not NAME.fullmatch(name):
-                raise ValueError(f"{name!r} is no class or version; allowed is {NAME.pattern}")
+                raise ValueError(f"{name!r} is no class or version, allowed is {NAME.pattern}")
 
     def description(self):
         return {name: getattr(self, name) for name in ("inputs", "classes", "resting", "version")}
@@ -72,7 +72,7 @@ class Engine:
             if self.until_check < 0:
                 row = rows[0]
                 if self.result(row) != results[0]:
-                    raise ValueError("the same state gave two results; classify must not"
+                    raise ValueError("the same state gave two results, classify must not"
                                      " depend on earlier states, the clock or random numbers")
                 self.until_check = STATES_BETWEEN_CHECKS
         except Exception as error:
@@ -91,16 +91,16 @@ class Engine:
             return NO_RESULT
         name, strength = result if isinstance(result, tuple) else (result, 0)
         if name not in self.classes:
-            raise ValueError(f"classify returned {name!r}; allowed are None and {self.classes}")
+            raise ValueError(f"classify returned {name!r}, allowed are None and {self.classes}")
         if not abs(strength) <= 10**14:
-            raise ValueError(f"the strength is {strength}; allowed is -10^14 to 10^14")
+            raise ValueError(f"the strength is {strength}, allowed is -10^14 to 10^14")
         return self.classes.index(name), int(round(strength * FULL_STRENGTH))
 
 
 def texts(module, name):
     value = getattr(module, name, [])
     if not isinstance(value, (list, tuple)) or not all(isinstance(each, str) for each in value):
-        raise ValueError(f"{name} is {value!r}; allowed is a list of texts")
+        raise ValueError(f"{name} is {value!r}, allowed is a list of texts")
     return list(value)
 
 

@@ -78,7 +78,7 @@ class ClassificationCheckpointTest {
         byte[] later = CHECKPOINT.bytes();
         later[7] = 9;
         assertThatThrownBy(() -> ClassificationCheckpoint.of(later))
-                .hasMessage("checkpoint version 9 is not known; known is 1");
+                .hasMessage("checkpoint version 9 is not known, known is 1");
         byte[] cut = Arrays.copyOf(CHECKPOINT.bytes(), 40);
         assertThatThrownBy(() -> ClassificationCheckpoint.of(cut))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -95,7 +95,7 @@ class ClassificationCheckpointTest {
                 .isEqualTo(progress);
         assertThat(SignalProgress.of(new byte[0])).isEqualTo(SignalProgress.NONE);
         assertThatThrownBy(() -> SignalProgress.of(new byte[] {2, 0}))
-                .hasMessage("signal progress version 2 is not known; known is 1");
+                .hasMessage("signal progress version 2 is not known, known is 1");
         assertThatThrownBy(() -> SignalProgress.of(new byte[] {1, 0}))
                 .hasMessage("a signal progress of 2 bytes is truncated");
     }

@@ -132,7 +132,7 @@ class ClassificationPartitionTest {
     void anEngineIsRejectedIfTheStatesLackItsLookback() {
         List<Engine> engines = engines("reversion", "lookback 33\n");
         assertThatThrownBy(() -> new ClassificationPartition(new Partitions(1), engines, LAYOUT))
-                .hasMessage("engine 'reversion' needs the lookback 33, and the states have [20, 50]; add it to"
+                .hasMessage("engine 'reversion' needs the lookback 33, and the states have [20, 50], add it to"
                         + " state.lookbacks");
     }
 

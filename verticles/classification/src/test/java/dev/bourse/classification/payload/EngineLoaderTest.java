@@ -53,7 +53,7 @@ class EngineLoaderTest {
     @Test
     void anUnknownEngineIsRejectedWithTheKnownOnes() {
         assertThatThrownBy(() -> LOADER.load(List.of("oracle"), ConfiguredPayloads.BUILT_IN))
-                .hasMessage("engines: 'oracle' is not allowed; allowed are crossover, range, reversion");
+                .hasMessage("engines: 'oracle' is not allowed, allowed are crossover, range, reversion");
     }
 
     @Test
@@ -68,9 +68,9 @@ class EngineLoaderTest {
             delimiter = '|',
             value = {
                 "lookback|line 1 has no value",
-                "lookback 1|lookback: '1' is not allowed; allowed is a whole number from 2 to 10000",
-                "depth 5|line 1 names 'depth'; allowed are",
-                "symbol AAPL lookback|line 1 has 'lookback'; allowed is name=value",
+                "lookback 1|lookback: '1' is not allowed, allowed is a whole number from 2 to 10000",
+                "depth 5|line 1 names 'depth', allowed are",
+                "symbol AAPL lookback|line 1 has 'lookback', allowed is name=value",
                 "symbol AAPL|line 1 is not 'symbol NAME name=value ...'",
                 "symbol AAPL lookback=x|lookback: 'x' is not allowed"
             })
@@ -116,9 +116,11 @@ class EngineLoaderTest {
 
     /** Generates lines such as {@code symbol S0000001 lookback=50 margin=3} up to a number of bytes. */
     private static final class GeneratedPayload extends InputStream {
+        private static final int LAST_DIGIT = "symbol S000000".length();
+
         private final long bytes;
-        private byte[] line = new byte[0];
-        private int at;
+        private final byte[] line = "symbol S0000000 lookback=50 margin=0\n".getBytes(StandardCharsets.US_ASCII);
+        private int at = line.length;
         private int number;
         private long written;
 
@@ -134,25 +136,28 @@ class EngineLoaderTest {
 
         @Override
         public int read(byte[] target, int from, int most) {
-            if (at == line.length) {
-                if (written >= bytes) {
-                    return -1;
-                }
-                line = line(number++);
-                written += line.length;
-                at = 0;
+            int count = 0;
+            while (count < most && (at < line.length || nextLine())) {
+                int part = Math.min(most - count, line.length - at);
+                System.arraycopy(line, at, target, from + count, part);
+                at += part;
+                count += part;
             }
-            int count = Math.min(most, line.length - at);
-            System.arraycopy(line, at, target, from, count);
-            at += count;
-            return count;
+            return count == 0 && most > 0 ? -1 : count;
         }
 
-        /** Concatenates the line, because {@code String.format} would take longer than parsing it. */
-        private static byte[] line(int number) {
-            String digits = String.valueOf(10_000_000 + number);
-            return ("symbol S" + digits.substring(1) + " lookback=50 margin=" + number % 10 + "\n")
-                    .getBytes(StandardCharsets.US_ASCII);
+        /** Changes the digits in place, because a new text would take longer than parsing it. */
+        private boolean nextLine() {
+            if (written >= bytes) {
+                return false;
+            }
+            for (int place = LAST_DIGIT, rest = number; rest > 0; place--, rest /= 10) {
+                line[place] = (byte) ('0' + rest % 10);
+            }
+            line[line.length - 2] = (byte) ('0' + number++ % 10);
+            written += line.length;
+            at = 0;
+            return true;
         }
     }
 }

@@ -86,7 +86,7 @@ class PythonModelTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         def classify(state): 1 / 0                     | line 3: ZeroDivisionError: division by zero, at symbol=ACME
-        def classify(state): return "LEFT"             | classify returned 'LEFT'; allowed are None and ['UP',
+        def classify(state): return "LEFT"             | classify returned 'LEFT', allowed are None and ['UP',
         def classify(state): return CLASSES.pop()      | the same state gave two results
         def classify(state): return "UP", float("nan") | the strength is nan
         def classify(state)                            | SyntaxError

@@ -162,7 +162,7 @@ class EngineRegistryTest {
         assertThatThrownBy(() -> await(other.get(payload.version, registry, done -> {})))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("is damaged in Redis: it has the sha-256 ")
-                .hasMessageEndingWith("expected is " + payload.version.sha256() + "; store it again");
+                .hasMessageEndingWith("expected is " + payload.version.sha256() + ", store it again");
 
         await(payload.put());
         assertThat(Files.readAllBytes(await(other.get(payload.version, registry, done -> {}))))

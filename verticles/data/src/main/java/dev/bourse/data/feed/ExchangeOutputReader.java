@@ -36,7 +36,7 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
     private final AtomicLong missed = new AtomicLong();
     private volatile Seek seek = new Seek(0, new ConcurrentLinkedQueue<>());
     private volatile boolean started;
-    private volatile long heardAt;
+    private volatile long receivedAt;
 
     // Used by the reading thread only.
     private Seek current = seek;
@@ -69,7 +69,7 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
     /** Reads the outputs after this one, and discards earlier blocks. The first call starts the thread. */
     void seek(long after) {
         seek = new Seek(after, new ConcurrentLinkedQueue<>());
-        heardAt = System.nanoTime();
+        receivedAt = System.nanoTime();
         if (started) {
             restart();
         } else {
@@ -86,7 +86,7 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
 
     /** Why no outputs arrive, empty if reading works. Safe for all threads. */
     Optional<String> problem() {
-        boolean silent = started && System.nanoTime() - heardAt > SILENCE_NANOS;
+        boolean silent = started && System.nanoTime() - receivedAt > SILENCE_NANOS;
         return failure()
                 .or(() -> silent ? Optional.of("no output from the exchange for 10 s, " + state()) : Optional.empty());
     }
@@ -117,7 +117,7 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
     @Override
     protected boolean isReady() {
         boolean hasRoom = seek.blocks().size() < MAX_BLOCKS;
-        heardAt = hasRoom ? heardAt : System.nanoTime();
+        receivedAt = hasRoom ? receivedAt : System.nanoTime();
         return hasRoom;
     }
 
@@ -134,7 +134,7 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
         if (trades.number() != number || time() > time) {
             number = trades.number();
             time = time();
-            heardAt = System.nanoTime();
+            receivedAt = System.nanoTime();
             pending = true;
         }
         if (pending && (current.blocks().isEmpty() || ticks.size() >= BLOCK_TICKS)) {

@@ -37,7 +37,7 @@ public final class Feeds {
             if (feed == null) {
                 settings.fault(
                         SETTING,
-                        "'" + name + "' is not allowed; allowed are " + known.keySet() + " or the path of a file");
+                        "'" + name + "' is not allowed, allowed are " + known.keySet() + " or the path of a file");
             } else if (!chosen.contains(feed)) {
                 feed.configure(settings);
                 chosen.add(feed);

@@ -51,7 +51,7 @@ final class TickPost {
         }
         if (!HttpMethod.POST.equals(request.method())) {
             request.response().putHeader("allow", "POST");
-            refuse(ErrorCode.METHOD_NOT_ALLOWED, "'" + request.method() + "' is not allowed; allowed is POST");
+            refuse(ErrorCode.METHOD_NOT_ALLOWED, "'" + request.method() + "' is not allowed, allowed is POST");
             return;
         }
         String name = Optional.ofNullable(request.getHeader(VENDOR)).orElse(ANONYMOUS);

@@ -71,7 +71,7 @@ final class VenueFeed implements Feed {
         if (symbols.size() > MOST_MARKETS || !symbols.stream().allMatch(SYMBOL.asMatchPredicate())) {
             settings.fault(
                     Feeds.SETTING,
-                    "'%s:%s' is not allowed; allowed are 1 to %s symbols with + between them, such as %s:%s"
+                    "'%s:%s' is not allowed, allowed are 1 to %s symbols with + between them, such as %s:%s"
                             .formatted(
                                     name(),
                                     String.join("+", symbols),

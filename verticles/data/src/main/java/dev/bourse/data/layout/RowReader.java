@@ -130,7 +130,7 @@ public final class RowReader {
             throw new InvalidRow(
                     RecordVerdict.SYMBOL,
                     "symbol: '" + new String(bytes, from, to - from, StandardCharsets.UTF_8)
-                            + "' is not allowed; allowed are 1 to 64 characters of ASCII without comma, quote and"
+                            + "' is not allowed, allowed are 1 to 64 characters of ASCII without comma, quote and"
                             + " backslash");
         }
         return instrument.id();

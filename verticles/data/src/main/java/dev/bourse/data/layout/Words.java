@@ -250,7 +250,7 @@ final class Words {
     private InvalidRow unknown(Row row, ColumnRole role, String allowed) {
         return new InvalidRow(
                 RecordVerdict.UNKNOWN_MESSAGE,
-                role + ": '" + row.text(layout.column(role)) + "' is not allowed; allowed are " + allowed
+                role + ": '" + row.text(layout.column(role)) + "' is not allowed, allowed are " + allowed
                         + ". Ignore the column with --columns " + role + "=");
     }
 }

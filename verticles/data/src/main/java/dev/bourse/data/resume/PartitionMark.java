@@ -35,7 +35,7 @@ public record PartitionMark(long[] sequences) {
         ByteBuffer in = ByteBuffer.wrap(written);
         byte version = in.get();
         if (version != VERSION) {
-            throw new IllegalArgumentException("mark version " + version + " is not known; known is " + VERSION);
+            throw new IllegalArgumentException("mark version " + version + " is not known, known is " + VERSION);
         }
         try {
             int count = in.getInt();

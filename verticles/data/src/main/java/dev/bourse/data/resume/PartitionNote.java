@@ -67,7 +67,7 @@ public record PartitionNote(long watermark, Map<String, FeedPosition> positions)
         ByteBuffer in = ByteBuffer.wrap(written);
         byte version = in.get();
         if (version != VERSION) {
-            throw new IllegalArgumentException("note version " + version + " is not known; known is " + VERSION);
+            throw new IllegalArgumentException("note version " + version + " is not known, known is " + VERSION);
         }
         try {
             long watermark = in.getLong();
@@ -89,7 +89,7 @@ public record PartitionNote(long watermark, Map<String, FeedPosition> positions)
     private static void text(ByteBuffer out, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > 0xffff) {
-            throw new IllegalArgumentException("a name of " + bytes.length + " bytes is too long; allowed are 65535");
+            throw new IllegalArgumentException("a name of " + bytes.length + " bytes is too long, allowed are 65535");
         }
         out.putShort((short) bytes.length).put(bytes);
     }

@@ -103,7 +103,7 @@ public final class TradeSequence {
             fillFailed();
         } else if (next() == null) {
             // The history has later trades, so it will never have the next one.
-            giveUp();
+            skipGap();
         }
         return added;
     }
@@ -111,7 +111,7 @@ public final class TradeSequence {
     /** The history has not answered. */
     public void fillFailed() {
         if (hasGap() && ++attempts >= ATTEMPTS) {
-            giveUp();
+            skipGap();
         }
     }
 
@@ -132,7 +132,7 @@ public final class TradeSequence {
         unsure = false;
         newestId = Math.max(newestId, id);
         if (hasGap() && gapEnd() - lastId > LONGEST_GAP) {
-            giveUp();
+            skipGap();
         }
     }
 
@@ -163,7 +163,7 @@ public final class TradeSequence {
         return waiting.isEmpty() ? newestId : waiting.firstKey() - 1;
     }
 
-    private void giveUp() {
+    private void skipGap() {
         long end = gapEnd();
         if (end > lastId) {
             gaps.missed(lastId + 1, end);

@@ -18,7 +18,7 @@ public final class SharedData {
             folder = Path.of(System.getProperty("bourse.root", ".")).resolve("../shared/data");
         }
         Path file = folder.resolve(path);
-        Assumptions.assumeTrue(Files.isReadable(file), "needs " + file + "; set BOURSE_DATA to the folder of the data");
+        Assumptions.assumeTrue(Files.isReadable(file), "needs " + file + ", set BOURSE_DATA to the folder of the data");
         return file;
     }
 }

@@ -95,9 +95,9 @@ final class PartitionRecoveryTest {
                 .isEqualTo(MARK_1);
 
         assertThatThrownBy(() -> PartitionNote.of(new byte[] {2, 0}))
-                .hasMessage("note version 2 is not known; known is 1");
+                .hasMessage("note version 2 is not known, known is 1");
         assertThatThrownBy(() -> PartitionMark.of(new byte[] {9}))
-                .hasMessage("mark version 9 is not known; known is 1");
+                .hasMessage("mark version 9 is not known, known is 1");
         byte[] whole = bytes(NOTE_1);
         for (int length = 1; length < whole.length; length++) {
             byte[] cut = Arrays.copyOf(whole, length);

@@ -22,13 +22,13 @@ public final class QueryException extends RuntimeException {
     static QueryException tooSlow(QueryLimits limits) {
         return new QueryException(
                 Reason.TOO_EXPENSIVE,
-                "the query took longer than " + limits.time().toSeconds() + " s; select fewer days or symbols");
+                "the query took longer than " + limits.time().toSeconds() + " s, select fewer days or symbols");
     }
 
     static QueryException tooLarge(QueryLimits limits) {
         return new QueryException(
                 Reason.TOO_EXPENSIVE,
-                "the query needs more than " + limits.megabytes() + " MB; select fewer days or symbols");
+                "the query needs more than " + limits.megabytes() + " MB, select fewer days or symbols");
     }
 
     /** Why the query failed. */

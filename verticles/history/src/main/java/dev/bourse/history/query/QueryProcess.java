@@ -130,7 +130,7 @@ public final class QueryProcess implements AutoCloseable {
                     || (ended && process.exitValue() == OUT_OF_HEAP)) {
                 throw new QueryException(
                         QueryException.Reason.TOO_EXPENSIVE,
-                        "the result has more than " + MAX_RESULT_MEGABYTES + " MB; select fewer rows or columns");
+                        "the result has more than " + MAX_RESULT_MEGABYTES + " MB, select fewer rows or columns");
             }
             if (outcome != null) {
                 return outcome;

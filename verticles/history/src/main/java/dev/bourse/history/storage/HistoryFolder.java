@@ -57,7 +57,7 @@ public record HistoryFolder(Path path) {
         if (!found.equals(columns(table)) && !journalNames(table.word()).isEmpty()) {
             throw new IOException("the table " + table.word() + " in '" + path + "' has the columns (" + found
                     + "), and this version needs (" + columns(table)
-                    + "); use the version that wrote it, or another folder");
+                    + "), use the version that wrote it, or another folder");
         }
     }
 

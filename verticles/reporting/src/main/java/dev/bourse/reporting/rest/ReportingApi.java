@@ -108,7 +108,7 @@ public final class ReportingApi {
             if (role == Role.TRADER) {
                 throw Problem.of(
                         ErrorCode.NOT_ALLOWED,
-                        "The role trader may not make this call; allowed are operator and auditor");
+                        "The role trader may not make this call, allowed are operator and auditor");
             }
             return report.answer(request, OptionalInt.empty());
         };

@@ -159,7 +159,7 @@ public final class AnalyseCommand implements Callable<Integer> {
                 directory);
         out.printf(
                 Locale.ROOT,
-                "time      %.3f s from opening the files to the last row, %.3f s of it reading: %,.0f rows/s;"
+                "time      %.3f s from opening the files to the last row, %.3f s of it reading: %,.0f rows/s,"
                         + " start-up %.3f s, of that warm-up %.3f s%n",
                 seconds,
                 readSeconds,

@@ -116,7 +116,7 @@ public final class InputFiles {
      */
     public void checkOutput(Path directory) {
         if (Files.isRegularFile(directory)) {
-            throw new IllegalArgumentException("--out: '" + directory + "' is not allowed; allowed is a folder");
+            throw new IllegalArgumentException("--out: '" + directory + "' is not allowed, allowed is a folder");
         }
         Path output = directory.toAbsolutePath().normalize();
         for (Path path : paths) {
@@ -126,7 +126,7 @@ public final class InputFiles {
                             .matches("(bars|states|signals|rejects|trades)\\.(csv|parquet)");
             if (replaced || output.startsWith(input)) {
                 throw new IllegalArgumentException(
-                        "--out: '" + directory + "' is not allowed; allowed is a folder apart from " + path);
+                        "--out: '" + directory + "' is not allowed, allowed is a folder apart from " + path);
             }
         }
     }

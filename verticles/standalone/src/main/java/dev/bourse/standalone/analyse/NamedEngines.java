@@ -79,7 +79,7 @@ public final class NamedEngines implements AutoCloseable {
 
     private void addFile(Path file, PythonOptions python, TradingCalendar calendar) {
         if (!Files.isRegularFile(file)) {
-            throw new IllegalArgumentException(file + " is no file with an engine; check its name");
+            throw new IllegalArgumentException(file + " is no file with an engine, check its name");
         }
         String id = String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", "");
 

@@ -79,7 +79,7 @@ public final class BacktestCommand implements Callable<Integer> {
         } catch (ArithmeticException overflow) {
             line.getErr()
                     .println("bourse: a number does not fit (" + overflow.getMessage()
-                            + "); check --cash, --quantity, --slippage-bps, --latency and the strategy");
+                            + "), check --cash, --quantity, --slippage-bps, --latency and the strategy");
             return 1;
         }
     }

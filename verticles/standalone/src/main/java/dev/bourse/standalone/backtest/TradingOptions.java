@@ -108,12 +108,12 @@ final class TradingOptions {
                 .toList()) {
             if (!free.remove(name)) {
                 throw new IllegalArgumentException("--long, --short, --hold: '" + name
-                        + "' is not allowed; allowed is each of " + classes + " once");
+                        + "' is not allowed, allowed is each of " + classes + " once");
             }
         }
         BigDecimal fixed = quantity;
         if (fixed != null && fixed.signum() <= 0) {
-            throw new IllegalArgumentException("--quantity: '" + fixed + "' is not allowed; allowed is more than 0");
+            throw new IllegalArgumentException("--quantity: '" + fixed + "' is not allowed, allowed is more than 0");
         }
         boolean byName = longClasses.isEmpty() && shortClasses.isEmpty();
         BigDecimal share = cash.divide(BigDecimal.valueOf(Math.max(1, instruments)), moneyDecimals, RoundingMode.DOWN);
@@ -160,7 +160,7 @@ final class TradingOptions {
         return ServiceLoader.load(TradingStrategy.class, loader)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "--strategy: '" + jar + "' is not allowed; allowed is a jar with META-INF/services/"
+                        "--strategy: '" + jar + "' is not allowed, allowed is a jar with META-INF/services/"
                                 + TradingStrategy.class.getName()));
     }
 
@@ -169,7 +169,7 @@ final class TradingOptions {
             return Durations.parse(text);
         } catch (IllegalArgumentException invalid) {
             throw new IllegalArgumentException(
-                    option + ": '" + text + "' is not allowed; allowed is a time such as 0ms, 5s or 1d", invalid);
+                    option + ": '" + text + "' is not allowed, allowed is a time such as 0ms, 5s or 1d", invalid);
         }
     }
 }

@@ -60,7 +60,7 @@ final class ConfigActions {
             case "import" -> read(words).compose(values -> replace(options, values));
             default ->
                 Future.failedFuture("'" + options.action()
-                        + "' is not allowed after config; allowed are get, set, unset, history, watch, export"
+                        + "' is not allowed after config, allowed are get, set, unset, history, watch, export"
                         + " and import");
         };
     }
@@ -78,7 +78,7 @@ final class ConfigActions {
             } else if (Setting.keys().contains(key)) {
                 out.println(key + " is not set, so each process uses its default");
             } else {
-                err.println("bourse: " + key + " is not known; docs/settings.md lists the settings");
+                err.println("bourse: " + key + " is not known, docs/settings.md lists the settings");
                 code = 1;
             }
         }

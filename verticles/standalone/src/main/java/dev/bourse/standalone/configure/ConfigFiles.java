@@ -32,7 +32,7 @@ final class ConfigFiles {
             }
             String key = word.substring(0, equals);
             if (pairs.put(key, Optional.of(word.substring(equals + 1).strip())) != null) {
-                throw new StartFailure(key + " is given twice; give it once");
+                throw new StartFailure(key + " is given twice, give it once");
             }
         }
         return pairs;

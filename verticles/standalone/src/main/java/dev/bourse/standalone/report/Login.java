@@ -35,7 +35,7 @@ record Login(String user, Map<String, String> environment, Path folder) {
         }
         Console console = Objects.requireNonNull(System.console());
         if (!console.isTerminal()) {
-            throw new IOException("there is no password for " + user + "; set BOURSE_PASSWORD or BOURSE_TOKEN");
+            throw new IOException("there is no password for " + user + ", set BOURSE_PASSWORD or BOURSE_TOKEN");
         }
         return new String(console.readPassword("Password of %s: ", user));
     }

@@ -51,13 +51,13 @@ public final class ReportCommand {
         for (String argument : arguments.subList(Math.min(1, arguments.size()), arguments.size())) {
             int equals = argument.indexOf('=');
             if (!argument.startsWith("--") || equals < 3) {
-                err.println("bourse: '" + argument + "' is no option; options are --KEY=VALUE");
+                err.println("bourse: '" + argument + "' is no option, options are --KEY=VALUE");
                 return 1;
             }
             options.put(argument.substring(2, equals), argument.substring(equals + 1));
         }
         if (!NAMES.contains(name)) {
-            err.println("bourse: '" + name + "' is not a report; there are: " + String.join(", ", NAMES));
+            err.println("bourse: '" + name + "' is not a report, there are: " + String.join(", ", NAMES));
             return 1;
         }
         try {

@@ -103,13 +103,13 @@ record RestoreOptions(
                     ? Instant.EPOCH.plus(Long.parseLong(text), ChronoUnit.MICROS)
                     : OffsetDateTime.parse(text).toInstant();
             if (time.isAfter(now)) {
-                own.fault("at", "'" + text + "' is in the future; it is now " + now.truncatedTo(ChronoUnit.SECONDS));
+                own.fault("at", "'" + text + "' is in the future, it is now " + now.truncatedTo(ChronoUnit.SECONDS));
             }
             return time;
         } catch (DateTimeException invalid) {
             own.fault(
                     "at",
-                    "'" + text + "' is not allowed; allowed is a time with its zone, such as"
+                    "'" + text + "' is not allowed, allowed is a time with its zone, such as"
                             + " 2026-12-22T14:30:05.123456Z, or the microseconds since 1970 UTC");
             return now;
         }
@@ -118,18 +118,18 @@ record RestoreOptions(
     private static Path archive(Settings own, String configured) {
         Path archive = Path.of(own.text("archive", configured));
         if (archive.toString().isEmpty()) {
-            own.fault("archive", "is not set; name the folder of a node's archive (exchange.archive)");
+            own.fault("archive", "is not set, name the folder of a node's archive (exchange.archive)");
         } else if (!Files.isDirectory(archive)) {
             own.fault(
                     "archive",
-                    "'" + archive + "' is not a folder; name the folder of a node's archive, or a copy of it");
+                    "'" + archive + "' is not a folder, name the folder of a node's archive, or a copy of it");
         }
         return archive;
     }
 
     private static boolean isNew(Settings own, Path folder) {
         if (Files.exists(folder)) {
-            own.fault("to", "'" + folder + "' exists already; name a new folder");
+            own.fault("to", "'" + folder + "' exists already, name a new folder");
         }
         return true;
     }

@@ -34,7 +34,7 @@ class AnalyseCommandTest {
         Path file = Files.writeString(directory.resolve("ticks.csv"), CSV);
         Run run = run(file.toString(), "--set", "state.lateness=4s", "--engines", "range");
         assertThat(run.code()).as(run.err()).isZero();
-        assertThat(run.out()).contains("5 read, 5 accepted");
+        assertThat(run.out()).startsWith("read      " + file + ": CSV").contains("5 read, 5 accepted");
         assertThat(barsUpToTrades().subList(1, 3))
                 .containsExactly(
                         "ACME,1m,1704466740000,9.00,10.25,9.00,10.25,14,3",
@@ -173,14 +173,14 @@ class AnalyseCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--engines oracle|engines: 'oracle' is not allowed; allowed are crossover,",
+                "--engines oracle|engines: 'oracle' is not allowed, allowed are crossover,",
                 "--calendar mars|calendar: 'mars' is not allowed",
                 "--price-decimals 30|--price-decimals: '30'",
-                "--zone Mars|--zone: 'Mars' is not allowed; allowed is a zone such as",
+                "--zone Mars|--zone: 'Mars' is not allowed, allowed is a zone such as",
                 "--columns cost=3|with the roles [time, date, symbol,",
                 "--columns price=px|there is no column 'px' for price. The columns are timestamp, symbol, price, size",
-                "--partitions 0|partitions: '0' is not allowed; allowed is 1 to 4096",
-                "--set state.lookbacks=50|needs the lookback 20, and the states have [50]; add it to state.lookbacks",
+                "--partitions 0|partitions: '0' is not allowed, allowed is 1 to 4096",
+                "--set state.lookbacks=50|needs the lookback 20, and the states have [50], add it to state.lookbacks",
                 "--set state.lateness=5|state.lateness: '5'"
             })
     void anInvalidOptionIsReportedWithTheAllowedValues(String option, String message) throws IOException {

@@ -91,7 +91,7 @@ class ConfigCommandTest {
     void aWrongWordIsAnErrorInOneLine() {
         assertThat(config("put", "web.port=1")).isEqualTo(1);
         assertThat(err)
-                .isEqualTo("bourse: 'put' is not allowed after config; allowed are get, set, unset, history, watch,"
+                .isEqualTo("bourse: 'put' is not allowed after config, allowed are get, set, unset, history, watch,"
                         + " export and import\n");
         assertThat(config("set", "web.port")).isEqualTo(1);
         assertThat(err).isEqualTo("bourse: 'web.port' is not KEY=VALUE, such as participants.rate=200\n");

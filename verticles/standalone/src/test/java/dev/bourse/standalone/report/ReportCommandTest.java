@@ -82,9 +82,9 @@ class ReportCommandTest {
         assertThat(run(Map.of(), "trade")).isEqualTo(1);
         assertThat(run(Map.of(), "trades", "AERO01")).isEqualTo(1);
         assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("""
-            bourse: 'trade' is not a report; there are: trades, orders, tax, settlement, customers, execution, \
+            bourse: 'trade' is not a report, there are: trades, orders, tax, settlement, customers, execution, \
             compliance, reconciliation
-            bourse: 'AERO01' is no option; options are --KEY=VALUE
+            bourse: 'AERO01' is no option, options are --KEY=VALUE
             """);
         assertThat(calls).isEmpty();
     }

@@ -39,14 +39,16 @@ class RestoreOptionsTest {
     @CsvSource(
             quoteCharacter = '"',
             value = {
-                "at, 2026-12-22T14:30:05, at: '2026-12-22T14:30:05' is not allowed; allowed is a time with its zone",
-                "at, yesterday, at: 'yesterday' is not allowed; allowed is a time with its zone",
-                "at, 2026-12-22T15:00:01Z, at: '2026-12-22T15:00:01Z' is in the future; it is now 2026-12-22T15:00:00Z",
-                "sequence, -3, sequence: '-3' (--sequence) is not allowed; allowed is a whole number from 0",
+                "at, 2026-12-22T14:30:05, \"at: '2026-12-22T14:30:05' is not allowed, allowed is a time with its"
+                        + " zone\"",
+                "at, yesterday, \"at: 'yesterday' is not allowed, allowed is a time with its zone\"",
+                "at, 2026-12-22T15:00:01Z, \"at: '2026-12-22T15:00:01Z' is in the future, it is now"
+                        + " 2026-12-22T15:00:00Z\"",
+                "sequence, -3, \"sequence: '-3' (--sequence) is not allowed, allowed is a whole number from 0\"",
                 "web.gateway, http://127.0.0.1:8090, \"web.gateway: is not allowed, because\"",
-                "archive, missing, archive: 'missing' is not a folder; name the folder of a node's archive",
-                "history, long, history: 'long' (--history) is not allowed; allowed is a time from 0ms to 3650d",
-                "to, /, to: '/' exists already; name a new folder",
+                "archive, missing, \"archive: 'missing' is not a folder, name the folder of a node's archive\"",
+                "history, long, \"history: 'long' (--history) is not allowed, allowed is a time from 0ms to 3650d\"",
+                "to, /, \"to: '/' exists already, name a new folder\"",
             })
     void rejectsInvalidOptions(String option, String value, String fault) {
         Map<String, String> arguments = new HashMap<>(Map.of("at", "2026-12-22T14:30:05Z"));
@@ -63,7 +65,7 @@ class RestoreOptionsTest {
                 .containsExactly("at: is needed, or one of --sequence, --order and --follow in its place");
         assertThat(options(Map.of("order", "7", "sequence", "8")).faults()).hasSize(1);
         assertThat(RestoreOptions.from(Map.of("order", "7"), "", NOW).faults())
-                .isEqualTo(List.of("archive: is not set; name the folder of a node's archive (exchange.archive)"));
+                .isEqualTo(List.of("archive: is not set, name the folder of a node's archive (exchange.archive)"));
     }
 
     private RestoreOptions options(Map<String, String> arguments) {

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The supervisor with small scripts as processes, which are really killed. */
 class SupervisorTest {
     private static final String RUNNING = """
-        echo "joined the cluster x as $2; management at http://127.0.0.1:1"
-        echo "up after 1 ms; management at http://127.0.0.1:1"
+        echo "joined the cluster x as $2, management at http://127.0.0.1:1"
+        echo "up after 1 ms, management at http://127.0.0.1:1"
         read word
         echo "told: $word" >> ended
         """;
@@ -77,7 +77,7 @@ class SupervisorTest {
     void tooManyFailuresStopTheCluster() throws Exception {
         CompletableFuture<Integer> finished = start(
                 Map.of("data", 1, "state", 1),
-                "case $* in *state-1*) echo 'joined the cluster x as y; management at http://z';"
+                "case $* in *state-1*) echo 'joined the cluster x as y, management at http://z';"
                         + " echo 'no more room'; exit 9;; esac\n" + RUNNING,
                 3);
 

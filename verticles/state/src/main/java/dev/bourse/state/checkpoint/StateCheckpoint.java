@@ -50,7 +50,7 @@ public final class StateCheckpoint {
         }
         int version = in.getInt();
         if (version != VERSION) {
-            throw new IllegalArgumentException("checkpoint version " + version + " is not known; known is " + VERSION);
+            throw new IllegalArgumentException("checkpoint version " + version + " is not known, known is " + VERSION);
         }
         long watermark = in.getLong();
         partition.closes().read(in);

@@ -41,7 +41,7 @@ final class FormulaParser {
         FormulaParser parser = new FormulaParser(text, earlier);
         if (parser.tokens.size() > MAX_TOKENS) {
             throw new IllegalArgumentException(
-                    parser.tokens.size() + " words are not allowed; allowed are " + MAX_TOKENS);
+                    parser.tokens.size() + " words are not allowed, allowed are " + MAX_TOKENS);
         }
         Formula formula = parser.sum();
         parser.expect("", "one of + - * / between spaces");
@@ -144,6 +144,6 @@ final class FormulaParser {
 
     private static IllegalArgumentException fault(String token, String allowed) {
         return new IllegalArgumentException(
-                (token.isEmpty() ? "the end" : "'" + token + "'") + " is not allowed here; allowed is " + allowed);
+                (token.isEmpty() ? "the end" : "'" + token + "'") + " is not allowed here, allowed is " + allowed);
     }
 }

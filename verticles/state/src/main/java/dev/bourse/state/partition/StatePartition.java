@@ -77,7 +77,7 @@ public final class StatePartition {
     public void add(Instrument instrument) {
         if (partitions.of(instrument.id()) != partition) {
             throw new IllegalArgumentException("id: '" + instrument.id()
-                    + "' is not allowed; the instrument belongs to another partition than " + partition);
+                    + "' is not allowed, the instrument belongs to another partition than " + partition);
         }
         int slot = partitions.slot(instrument.id());
         if (slot >= slots.length) {

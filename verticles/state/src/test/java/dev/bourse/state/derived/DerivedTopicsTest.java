@@ -186,10 +186,10 @@ class DerivedTopicsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         X = A - B        | allowed is ^NAME = FORMULA
         ^INDEX = A       | allowed is a new name
-        ^X = 2*A         | '2*A' is not allowed here; allowed is one symbol, with spaces around operators
-        ^X = A B         | 'B' is not allowed here; allowed is one of + - * / between spaces
-        ^X = (A + B      | the end is not allowed here; allowed is an operator or )
-        ^X = A +         | the end is not allowed here; allowed is a symbol
+        ^X = 2*A         | '2*A' is not allowed here, allowed is one symbol, with spaces around operators
+        ^X = A B         | 'B' is not allowed here, allowed is one of + - * / between spaces
+        ^X = (A + B      | the end is not allowed here, allowed is an operator or )
+        ^X = A +         | the end is not allowed here, allowed is a symbol
         ^X = ^X + 1      | allowed is a topic that is defined earlier
         ^X = mean(A)     | allowed is the function index or rating
         ^X = rating(A)   | allowed is a comma and the peers

@@ -17,7 +17,7 @@ public record RowQuery(String search, Sort sort, boolean descending) {
     public RowQuery {
         if (search.length() > MAX_SEARCH) {
             throw new IllegalArgumentException("search: '" + search.substring(0, MAX_SEARCH)
-                    + "...' is not allowed; allowed are up to " + MAX_SEARCH + " characters");
+                    + "...' is not allowed, allowed are up to " + MAX_SEARCH + " characters");
         }
         search = search.toUpperCase(Locale.ROOT);
     }

@@ -42,7 +42,7 @@ public final class SecurityHandler implements Handler<RoutingContext> {
                     context,
                     Problem.of(
                                     ErrorCode.WRONG_HOST,
-                                    "The host name is not allowed; allowed are " + allowedHosts
+                                    "The host name is not allowed, allowed are " + allowedHosts
                                             + " (setting web.allowed-hosts)")
                             .field("Host"));
             return;

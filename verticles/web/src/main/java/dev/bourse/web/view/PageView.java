@@ -36,7 +36,7 @@ public record PageView(List<Window> windows, List<ChartView> charts, boolean sig
         int rows = windows.stream().mapToInt(Window::limit).sum();
         if (rows > MAX_ROWS_OF_ALL) {
             throw new IllegalArgumentException(
-                    "windows: " + rows + " rows are not allowed; allowed are " + MAX_ROWS_OF_ALL + " in all windows");
+                    "windows: " + rows + " rows are not allowed, allowed are " + MAX_ROWS_OF_ALL + " in all windows");
         }
     }
 
@@ -77,7 +77,7 @@ public record PageView(List<Window> windows, List<ChartView> charts, boolean sig
         for (int i = 1; i < sorted.length; i++) {
             if (sorted[i] == sorted[i - 1]) {
                 throw new IllegalArgumentException(
-                        field + ".id: '" + sorted[i] + "' is not allowed twice; allowed are different ids");
+                        field + ".id: '" + sorted[i] + "' is not allowed twice, allowed are different ids");
             }
         }
     }

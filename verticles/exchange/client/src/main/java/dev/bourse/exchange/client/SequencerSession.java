@@ -146,7 +146,7 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
     }
 
     /** Returns when the last answers arrived, by {@link System#nanoTime}. */
-    public long heardAtNanos() {
+    public long receivedAtNanos() {
         return lastReceivedAt;
     }
 

@@ -21,7 +21,7 @@ public interface StateReader {
     default int getInt(String what, int min, int max) {
         long value = getLong();
         if (value < min || value > max) {
-            throw new SnapshotException(what + " is " + value + "; it must be " + min + " to " + max);
+            throw new SnapshotException(what + " is " + value + ", it must be " + min + " to " + max);
         }
         return (int) value;
     }

@@ -22,7 +22,7 @@ class NodeErrorsTest {
         assertThat(message(new ClusterException("incompatible version: 4.0.0 log=3.0.0")))
                 .contains("written by another version of Bourse")
                 .doesNotContain("\n");
-        assertThat(message(new SnapshotException("version of the state is 3; it must be 4 to 4")))
+        assertThat(message(new SnapshotException("version of the state is 3, it must be 4 to 4")))
                 .contains("written by another version of Bourse");
     }
 
