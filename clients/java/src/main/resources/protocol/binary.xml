@@ -53,7 +53,7 @@
             <validValue name="ALLOCATION" description="A firm moved an execution between accounts">3</validValue>
         </enum>
         <enum name="LogoutReason" encodingType="uint8">
-            <validValue name="MALFORMED" description="The header of a message is wrong">0</validValue>
+            <validValue name="MALFORMED" description="The header of a message or the content of a batch is wrong">0</validValue>
             <validValue name="NOT_LOGGED_ON" description="The logon failed, came too late, or was not the first message">1</validValue>
             <validValue name="KEY_ENDED" description="The key expired or was revoked, or the user was disabled">2</validValue>
             <validValue name="SILENT" description="No message arrived within the timeout">3</validValue>
@@ -108,6 +108,7 @@
         <field name="timeInForce" id="21" type="TimeInForce" description="How long the order stays open"/>
         <field name="selfTradePrevention" id="22" type="SelfTradePrevention" description="Order to cancel if both are of one account"/>
         <field name="postOnly" id="23" type="Flag" description="YES rejects an order that would trade at once"/>
+        <field name="dryRun" id="24" type="Flag" description="YES checks the order and places nothing. The answer is Previewed or Rejected"/>
     </sbe:message>
     <sbe:message name="ReplaceOrder" id="4" description="Changes an order whose placement was confirmed">
         <field name="requestId" id="1" type="int64" description="Any number. The answer repeats it"/>
@@ -128,6 +129,15 @@
         <field name="requestId" id="1" type="int64" description="Any number. The answer repeats it"/>
         <field name="account" id="2" type="int32" description="Account of a customer, 0 for your own"/>
         <field name="symbol" id="3" type="Symbol" description="Only in this instrument, empty for all"/>
+    </sbe:message>
+    <sbe:message name="CancelAfter" id="7" description="Sets the dead man's switch, which cancels all orders of an account">
+        <field name="requestId" id="1" type="int64" description="Any number. The answer repeats it"/>
+        <field name="account" id="2" type="int32" description="Account of a customer, 0 for your own"/>
+        <field name="seconds" id="3" type="int32" description="Time until the cancellation, up to 86,400. 0 turns the switch off"/>
+    </sbe:message>
+    <sbe:message name="Batch" id="8" description="The next requests are executed with no other command between them. Each of them gets its own answer">
+        <field name="requestId" id="1" type="int64" description="Any number. The answer repeats it"/>
+        <field name="requests" id="2" type="uint16" description="1 to 20 of PlaceOrder, ReplaceOrder and CancelOrder"/>
     </sbe:message>
     <sbe:message name="Heartbeat" id="10" description="The gateway sends it each second. Send one if you have nothing else to send">
         <field name="time" id="1" type="int64" description="Microseconds since 1970 UTC. A client may send 0"/>
@@ -150,6 +160,14 @@
     <sbe:message name="Logout" id="13" description="The last message before the gateway closes a connection">
         <field name="reason" id="1" type="LogoutReason" description="The cause"/>
         <field name="detail" id="2" type="Text256" description="Explanation for people"/>
+    </sbe:message>
+    <sbe:message name="Previewed" id="14" description="Answer: the order of a dry run would be accepted">
+        <field name="requestId" id="1" type="int64" description="As in the request"/>
+        <field name="quantity" id="2" type="int64" description="Lots of the order"/>
+        <field name="filled" id="3" type="int64" description="Lots that would trade at once"/>
+        <field name="remaining" id="4" type="int64" description="Lots that would stay open"/>
+        <field name="value" id="5" type="int64" description="Quote units of the trades, without the fee"/>
+        <field name="fee" id="6" type="int64" description="Quote units"/>
     </sbe:message>
     <sbe:message name="OrderAccepted" id="20" description="Event: the exchange accepted an order">
         <field name="order" id="1" type="OrderEvent" description="The event and its order"/>

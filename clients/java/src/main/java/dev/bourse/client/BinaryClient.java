@@ -1,5 +1,7 @@
 package dev.bourse.client;
 
+import dev.bourse.client.protocol.BatchEncoder;
+import dev.bourse.client.protocol.CancelAfterEncoder;
 import dev.bourse.client.protocol.CancelOrderEncoder;
 import dev.bourse.client.protocol.CancelOrdersEncoder;
 import dev.bourse.client.protocol.ConfirmedDecoder;
@@ -16,6 +18,7 @@ import dev.bourse.client.protocol.OrderExecutedDecoder;
 import dev.bourse.client.protocol.OrderReplacedDecoder;
 import dev.bourse.client.protocol.OrderTriggeredDecoder;
 import dev.bourse.client.protocol.PlaceOrderEncoder;
+import dev.bourse.client.protocol.PreviewedDecoder;
 import dev.bourse.client.protocol.RejectedDecoder;
 import dev.bourse.client.protocol.ReplaceOrderEncoder;
 import dev.bourse.client.protocol.SubscribeEncoder;
@@ -113,6 +116,26 @@ public final class BinaryClient implements AutoCloseable {
         return send(CancelOrdersEncoder.BLOCK_LENGTH);
     }
 
+    /** Sets the dead man's switch. */
+    public synchronized long cancelAfter(Consumer<CancelAfterEncoder> fields) throws IOException {
+        fields.accept(new CancelAfterEncoder()
+                .wrapAndApplyHeader(cleared(), 0, sentHeader)
+                .requestId(++requestId));
+        return send(CancelAfterEncoder.BLOCK_LENGTH);
+    }
+
+    /**
+     * Makes the next 1 to 20 calls of {@link #place}, {@link #replace} and {@link #cancel} a batch. If other threads
+     * send too, synchronize on this client until the last of these calls.
+     */
+    public synchronized long batch(int requests) throws IOException {
+        new BatchEncoder()
+                .wrapAndApplyHeader(cleared(), 0, sentHeader)
+                .requestId(++requestId)
+                .requests(requests);
+        return send(BatchEncoder.BLOCK_LENGTH);
+    }
+
     /** The listener has handled all events up to this sequence. */
     public long sequence() {
         return sequence;
@@ -138,6 +161,8 @@ public final class BinaryClient implements AutoCloseable {
                 }
                 listener.onConfirmed(confirmed);
             }
+            case PreviewedDecoder.TEMPLATE_ID ->
+                listener.onPreviewed(new PreviewedDecoder().wrapAndApplyHeader(received, 0, header));
             case RejectedDecoder.TEMPLATE_ID ->
                 listener.onRejected(new RejectedDecoder().wrapAndApplyHeader(received, 0, header));
             case LogoutDecoder.TEMPLATE_ID -> {

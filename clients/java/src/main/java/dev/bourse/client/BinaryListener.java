@@ -6,6 +6,7 @@ import dev.bourse.client.protocol.OrderCancelledDecoder;
 import dev.bourse.client.protocol.OrderExecutedDecoder;
 import dev.bourse.client.protocol.OrderReplacedDecoder;
 import dev.bourse.client.protocol.OrderTriggeredDecoder;
+import dev.bourse.client.protocol.PreviewedDecoder;
 import dev.bourse.client.protocol.RejectedDecoder;
 
 /** Receives the messages of the gateway. A message is valid only during the call. */
@@ -13,6 +14,9 @@ public interface BinaryListener {
 
     /** A request was executed. */
     default void onConfirmed(ConfirmedDecoder message) {}
+
+    /** The order of a dry run would be accepted. */
+    default void onPreviewed(PreviewedDecoder message) {}
 
     /** A request failed. */
     default void onRejected(RejectedDecoder message) {}

@@ -17,6 +17,7 @@ import quickfix.MessageUtils;
 /** Compares {@code fix-messages.md} with the source code. {@link CertificationIT} compares it with real messages. */
 class MessagesDocumentTest {
     private static final Pattern FIELD = Pattern.compile("(\\w+)\\.FIELD\\b");
+    private static final Pattern USER_DEFINED = Pattern.compile("int \\w+ = (8\\d{3});");
     private static final int FIRST_USER_DEFINED = 5_000;
 
     @Test
@@ -24,17 +25,24 @@ class MessagesDocumentTest {
         Set<String> used = new TreeSet<>();
         try (Stream<Path> files = Files.walk(GroupJars.root().resolve("verticles/fix/src/main/java"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                FIELD.matcher(Files.readString(file)).results().forEach(found -> used.add(found.group(1)));
+                String source = Files.readString(file);
+                FIELD.matcher(source).results().forEach(found -> used.add(found.group(1)));
+                USER_DEFINED.matcher(source).results().forEach(found -> used.add(found.group(1)));
             }
         }
         List<DocumentedField> fields = DocumentedField.readAll();
 
-        assertThat(used).isSubsetOf(fields.stream().map(DocumentedField::name).toList());
+        assertThat(used)
+                .isSubsetOf(fields.stream().map(MessagesDocumentTest::inCode).toList());
         // QuickFIX/J handles the other fields.
         assertThat(fields)
                 .filteredOn(field -> !field.type().isEmpty() && !MessageUtils.isAdminMessage(field.type()))
-                .extracting(DocumentedField::name)
+                .extracting(MessagesDocumentTest::inCode)
                 .isSubsetOf(used);
+    }
+
+    private static String inCode(DocumentedField field) {
+        return field.tag() < FIRST_USER_DEFINED ? field.name() : String.valueOf(field.tag());
     }
 
     @Test

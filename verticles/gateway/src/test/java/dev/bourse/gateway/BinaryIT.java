@@ -5,15 +5,13 @@ import static dev.bourse.gateway.TestGateway.order;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bourse.client.ApiCredentials;
 import dev.bourse.client.BinaryClient;
-import dev.bourse.client.protocol.CancelOrdersEncoder;
+import dev.bourse.client.protocol.CancelAfterEncoder;
 import dev.bourse.client.protocol.Flag;
 import dev.bourse.client.protocol.HeartbeatEncoder;
 import dev.bourse.client.protocol.LogonDecoder;
 import dev.bourse.client.protocol.LogonEncoder;
 import dev.bourse.client.protocol.MessageHeaderDecoder;
-import dev.bourse.client.protocol.OrderType;
 import dev.bourse.client.protocol.PlaceOrderEncoder;
 import dev.bourse.client.protocol.Side;
 import dev.bourse.client.protocol.SubscribeEncoder;
@@ -22,72 +20,18 @@ import dev.bourse.shared.access.Secret;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
-/** The protocol in {@code docs/protocol/exchange-binary.md}, over real sockets. A tick is 0.05, and a lot is 0.1. */
-@Timeout(120)
-class BinaryIT {
+/** The protocol in {@code docs/protocol/exchange-binary.md}, over real sockets. */
+class BinaryIT extends BinaryVenue {
 
     private static final int SCHEMA = MessageHeaderDecoder.SCHEMA_ID;
-    /** The clock stands still during a test, so a key has this many calls. */
-    private static final int BURST = 1_000;
-
-    @TempDir
-    static Path folder;
-
-    private static TestGateway gateway;
-    private static String operator;
-    private static String seller;
-    private static int sellerAccount;
-    private static int users;
-
-    private final List<BinaryMember> members = new ArrayList<>();
-    private String token;
-    private ApiCredentials key;
-
-    @BeforeAll
-    static void start() throws Exception {
-        gateway = TestGateway.start(
-                folder,
-                Map.of("gateway.binary", "true", "gateway.binary-port", "0", "gateway.address-rate", "1000000"));
-        operator = gateway.operator();
-        gateway.openMarket(operator);
-        seller = gateway.user(operator, "seller", "trader");
-        sellerAccount = gateway.openAccount(operator, seller);
-    }
-
-    @AfterAll
-    static void stop() throws Exception {
-        gateway.close();
-    }
-
-    @BeforeEach
-    void openAccount() {
-        token = gateway.user(operator, "member" + users++, "trader");
-        gateway.openAccount(operator, token);
-        key = key(token, "read", "trade");
-    }
-
-    @AfterEach
-    void disconnect() {
-        CloseHelper.closeAll(members);
-    }
 
     @Test
     void anOrderIsPlacedChangedExecutedAndCancelled() throws Exception {
@@ -256,7 +200,7 @@ class BinaryIT {
             random.ints(1 + i % 9, 0, block.length).forEach(at -> block[at] = (byte) random.nextInt());
             member.send(
                     block.length,
-                    random.nextInt(SubscribeEncoder.TEMPLATE_ID, CancelOrdersEncoder.TEMPLATE_ID + 1),
+                    random.nextInt(SubscribeEncoder.TEMPLATE_ID, CancelAfterEncoder.TEMPLATE_ID + 1),
                     SCHEMA,
                     block);
 
@@ -280,53 +224,5 @@ class BinaryIT {
                 .isInstanceOf(IOException.class);
 
         assertThat(gateway.telemetry.scrape()).contains("binary_logouts_total{reason=\"flooding\"} 1");
-    }
-
-    private static PlaceOrderEncoder buy(PlaceOrderEncoder order, String id) {
-        return order.symbol("ACMEUSD")
-                .clientOrderId(id)
-                .side(Side.BUY)
-                .orderType(OrderType.LIMIT)
-                .price(990)
-                .quantity(10);
-    }
-
-    private static String place(BinaryMember member, Consumer<PlaceOrderEncoder> order) throws IOException {
-        member.client.place(order);
-        return member.answer();
-    }
-
-    private static void post(String path, JsonObject body) {
-        assertThat(gateway.call("POST", path, operator, body).code()).isEmpty();
-    }
-
-    private static void sellOneShareAt50() {
-        expect(201, gateway.call("POST", "/v1/order", seller, order("sell", "50.00", "1")));
-    }
-
-    private static ApiCredentials key(String token, String... scopes) {
-        JsonObject body = JsonObject.of("label", "binary", "scopes", List.of(scopes));
-        JsonObject created =
-                expect(201, gateway.call("POST", "/v1/key", token, body)).json();
-        return new ApiCredentials(created.getString("key"), created.getString("secret"));
-    }
-
-    private BinaryMember connect() throws IOException {
-        members.add(new BinaryMember(gateway.binaryPort()));
-        return members.getLast();
-    }
-
-    private BinaryMember loggedOn(Consumer<LogonEncoder> fields) throws IOException {
-        BinaryMember member = connect();
-        member.client.logOn(logon -> fields.accept(key.sign(logon, gateway.clock.millis())));
-        assertThat(member.answer()).isEqualTo("confirmed");
-        return member;
-    }
-
-    private BinaryMember subscribed(long after) throws IOException {
-        BinaryMember member = loggedOn(logon -> {});
-        member.client.subscribe(after);
-        assertThat(member.answer()).isEqualTo("confirmed");
-        return member;
     }
 }

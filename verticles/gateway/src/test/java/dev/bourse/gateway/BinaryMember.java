@@ -9,6 +9,7 @@ import dev.bourse.client.protocol.OrderCancelledDecoder;
 import dev.bourse.client.protocol.OrderEventDecoder;
 import dev.bourse.client.protocol.OrderExecutedDecoder;
 import dev.bourse.client.protocol.OrderReplacedDecoder;
+import dev.bourse.client.protocol.PreviewedDecoder;
 import dev.bourse.client.protocol.RejectedDecoder;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -40,6 +41,14 @@ final class BinaryMember implements BinaryListener, AutoCloseable {
             client.receive(this);
         }
         return answers.remove();
+    }
+
+    List<String> answers(int count) throws IOException {
+        List<String> received = new ArrayList<>();
+        while (received.size() < count) {
+            received.add(answer());
+        }
+        return received;
     }
 
     List<String> events(int count) throws IOException {
@@ -75,13 +84,22 @@ final class BinaryMember implements BinaryListener, AutoCloseable {
     }
 
     @Override
+    public void onPreviewed(PreviewedDecoder message) {
+        answers.add("of %d, %d for %d and %d, %d open"
+                .formatted(message.quantity(), message.filled(), message.value(), message.fee(), message.remaining()));
+    }
+
+    @Override
     public void onRejected(RejectedDecoder message) {
         answers.add((message.status() + " " + message.code() + " " + message.field()).strip());
     }
 
     @Override
     public void onAccepted(OrderAcceptedDecoder message) {
-        add(message.order(), "accepted " + message.quantity() + " at " + message.price());
+        add(
+                message.order(),
+                "accepted " + message.quantity() + " at " + message.price()
+                        + (message.stopPrice() == 0 ? "" : ", stop " + message.stopPrice()));
     }
 
     @Override

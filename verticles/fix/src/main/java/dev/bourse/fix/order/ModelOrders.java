@@ -3,6 +3,7 @@ package dev.bourse.fix.order;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.model.ReadModel;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import quickfix.field.Headline;
 import quickfix.field.MsgType;
@@ -49,18 +50,32 @@ record ModelOrders(OrderClient client, SessionOrders orders, OrderReports report
                 .put(
                         Text.FIELD,
                         "The exchange has deleted old outputs. Earlier orders without a status report have ended"));
-        for (SessionOrder old : orders.open()) {
+        List<SessionOrder> before = orders.unfinished();
+        for (SessionOrder old : before) {
             orders.remove(old);
             model.order(old.id)
                     .filter(order -> client.mayRead(order.account()))
                     .ifPresent(order -> restate(order, old.clientId));
         }
+        before.stream()
+                .filter(old -> old.isBracket && client.mayRead(old.identity.account()))
+                .forEach(bracket -> restateExits(bracket.identity.account(), bracket.id));
         for (PendingRequest request : orders.requests.voidAll()) {
             model.account(request.order().account())
                     .flatMap(account -> account.orderOfClient(request.clientId()))
                     .filter(order -> request.kind() == PendingRequest.Kind.NEW && orders.find(order.id()) == null)
-                    .ifPresent(order -> restate(order, request.clientId()));
+                    .ifPresent(order -> {
+                        restate(order, request.clientId());
+                        restateExits(order.account(), order.id());
+                    });
         }
+    }
+
+    private void restateExits(int account, long bracketId) {
+        client.model().account(account).stream()
+                .flatMap(found -> found.openOrders(bracketId).stream())
+                .filter(order -> order.options().parentId() == bracketId && orders.find(order.id()) == null)
+                .forEach(exit -> restate(exit, OrderIdentity.EXIT + exit.id()));
     }
 
     private void restate(Order known, String clientId) {

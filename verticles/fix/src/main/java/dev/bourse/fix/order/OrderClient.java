@@ -15,6 +15,9 @@ public interface OrderClient {
     /** Throws a {@code Problem} if the client may not make a call now. */
     void admit(Call call);
 
+    /** As {@link #admit(Call)}, for a message with several commands. Each of them counts for the rate limit. */
+    void admit(Call call, int commands);
+
     /** Counts the reports of a mass status. Throws a problem if earlier ones had too many. */
     void admitStatusReports(int count);
 

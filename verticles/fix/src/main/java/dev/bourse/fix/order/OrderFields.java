@@ -12,7 +12,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import quickfix.FieldMap;
 import quickfix.FieldNotFound;
-import quickfix.Message;
 import quickfix.field.ClOrdID;
 import quickfix.field.ExecInst;
 import quickfix.field.ExpireTime;
@@ -22,7 +21,7 @@ import quickfix.field.PossResend;
 import quickfix.field.SendingTime;
 
 /** Reads the fields of a request. A value that is not allowed is thrown as a {@link Problem}. */
-record OrderFields(Message message) {
+record OrderFields(FieldMap header, FieldMap message) {
     private static final int MAX_TEXT_LENGTH = 64;
     private static final List<OrderType> TYPES =
             List.of(OrderType.LIMIT, OrderType.MARKET, OrderType.STOP, OrderType.STOP_LIMIT);
@@ -40,15 +39,11 @@ record OrderFields(Message message) {
     }
 
     boolean isPossibleResend() {
-        return message.getHeader()
-                .getOptionalString(PossResend.FIELD)
-                .orElse("")
-                .equals("Y");
+        return header.getOptionalString(PossResend.FIELD).orElse("").equals("Y");
     }
 
     /** The time since a message that is sent again was first sent, by the client's own clock. */
     long ageMillis() throws FieldNotFound {
-        FieldMap header = message.getHeader();
         return header.isSetField(OrigSendingTime.FIELD)
                 ? Math.max(
                         0,
@@ -118,10 +113,14 @@ record OrderFields(Message message) {
     }
 
     boolean isPostOnly() {
-        if (has(ExecInst.FIELD) && !text(ExecInst.FIELD).equals("6")) {
-            throw invalid("ExecInst", ExecInst.FIELD, "6 and none");
+        if (has(ExecInst.FIELD) && !is(ExecInst.FIELD, '6') && !isMarkedTrailing()) {
+            throw invalid("ExecInst", ExecInst.FIELD, "6, a and none");
         }
-        return has(ExecInst.FIELD);
+        return is(ExecInst.FIELD, '6');
+    }
+
+    boolean isMarkedTrailing() {
+        return is(ExecInst.FIELD, 'a');
     }
 
     /** Ticks or lots, or the null value of commands if the field is missing. */

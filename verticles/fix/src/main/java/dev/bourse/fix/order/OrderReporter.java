@@ -1,15 +1,17 @@
 package dev.bourse.fix.order;
 
+import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.AllCancelledDecoder;
 import dev.bourse.exchange.protocol.CancelReason;
+import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderPreviewedDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.fix.message.FixBody;
-import dev.bourse.gateway.order.Rejections;
 import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
 import java.util.List;
@@ -36,6 +38,7 @@ public final class OrderReporter {
     private final OrderClient client;
     private final OrderReports reports;
     private final ModelOrders fromModel;
+    private final RequestAnswers answers;
     private long applied;
     private long silentUntil;
     private long reported;
@@ -52,6 +55,7 @@ public final class OrderReporter {
         orders = new SessionOrders(stream);
         reports = new OrderReports(client);
         fromModel = new ModelOrders(client, orders, reports);
+        answers = new RequestAnswers(orders, reports);
     }
 
     /** Starts a new session after the last output in the model. */
@@ -96,7 +100,7 @@ public final class OrderReporter {
 
     /** The number of the last output that the state includes. */
     public long applied() {
-        return router == null ? applied : Math.max(applied, router.number());
+        return router == null ? applied : Math.max(applied, router.delivered());
     }
 
     /** The number of the last output that has a report. */
@@ -129,11 +133,14 @@ public final class OrderReporter {
     }
 
     /** Returns whether the session follows the order. */
-    boolean accepted(OrderAcceptedDecoder event) {
-        boolean follows = dropCopy ? client.mayRead(event.accountId()) : answer(event.correlationId()) != null;
+    boolean accepted(OrderAcceptedDecoder event, OrderOptions options) {
+        boolean follows = dropCopy
+                ? client.mayRead(event.accountId())
+                : options.parentId() != 0 || answer(event.correlationId()) != null;
         if (follows) {
-            SessionOrder order = SessionOrder.of(event);
+            SessionOrder order = SessionOrder.of(event, options);
             orders.add(order);
+            orders.protect(order.parentId);
             report(reports.change(order, ExecType.NEW));
         }
         return follows;
@@ -147,6 +154,7 @@ public final class OrderReporter {
             order.value += filled > order.filled ? event.value() : 0;
             order.filled = filled;
             order.status = OrdStatus.PARTIALLY_FILLED;
+            order.awaitsExit = order.isBracket && !dropCopy;
             if (event.remaining() == 0) {
                 orders.end(order, OrdStatus.FILLED);
             }
@@ -180,13 +188,17 @@ public final class OrderReporter {
             return;
         }
         String original = rename(order, request);
+        boolean hasGrown = !requested && event.quantity() > order.quantity;
+        if (hasGrown) {
+            orders.protect(order.parentId);
+        }
         order.price = event.price();
         order.quantity = event.quantity();
         order.stopPrice = event.stopPrice() == 0 ? order.stopPrice : event.stopPrice();
         report(
                 requested
                         ? reports.change(order, ExecType.REPLACED).put(OrigClOrdID.FIELD, original)
-                        : reports.restated(order, "moved"));
+                        : reports.restated(order, hasGrown ? "enlarged" : "moved"));
     }
 
     void triggered(OrderTriggeredDecoder event) {
@@ -206,43 +218,29 @@ public final class OrderReporter {
         }
     }
 
+    void previewed(OrderPreviewedDecoder event) {
+        PendingRequest request = answer(event.correlationId());
+        if (request != null) {
+            report(reports.preview(request, event));
+        }
+    }
+
+    void timerSet(CancelTimerSetDecoder event) {
+        PendingRequest request = answer(event.correlationId());
+        if (request != null) {
+            send(answers.timerSet(request, event));
+        }
+    }
+
     void rejected(RejectedDecoder event) {
         PendingRequest request = answer(event.correlationId());
-        if (request == null) {
-            return;
-        }
-        OrderIdentity order = request.order();
-        if (request.wasVoided(event)) {
-            reject(
-                    request,
-                    Problem.of(
-                            ErrorCode.EXCHANGE_UNAVAILABLE,
-                            "The request did not reach the exchange in time, and was not executed"));
-        } else if (order.instrument() == 0) {
-            reject(request, Rejections.problem(event.reason()));
-        } else {
-            reject(
-                    request,
-                    Rejections.problem(event.reason(), event.allowed(), reports.instrument(order), order.buy()));
+        if (request != null) {
+            reject(request, answers.problem(request, event));
         }
     }
 
     private void reject(PendingRequest request, Problem problem) {
-        switch (request.kind()) {
-            case NEW ->
-                report(OrderReports.because(
-                        reports.unaccepted(request, ExecType.REJECTED, OrdStatus.REJECTED), problem));
-            case REPLACE, CANCEL ->
-                send(OrderReports.cancelReject(
-                        request.kind(),
-                        request.clientId(),
-                        request.originalId(),
-                        orders.find(request.order().firstClientId()),
-                        problem));
-            case MASS_CANCEL ->
-                send(reports.massCancelReject(request.clientId(), OrderReports.scopeOf(request), problem));
-            case VOID -> {}
-        }
+        answers.rejection(request, problem).ifPresent(request.isOrder() ? this::report : this::send);
     }
 
     /** The client did not wait for the rejection of an order whose ClOrdID the account has used in another session. */

@@ -1,6 +1,7 @@
 package dev.bourse.fix.order;
 
 import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.exchange.protocol.OrderPreviewedDecoder;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Step;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import quickfix.field.AvgPx;
 import quickfix.field.BusinessRejectReason;
 import quickfix.field.ClOrdID;
+import quickfix.field.ClOrdLinkID;
 import quickfix.field.CommType;
 import quickfix.field.Commission;
 import quickfix.field.CumQty;
@@ -18,6 +20,7 @@ import quickfix.field.CxlRejResponseTo;
 import quickfix.field.ExecID;
 import quickfix.field.ExecRestatementReason;
 import quickfix.field.ExecType;
+import quickfix.field.GrossTradeAmt;
 import quickfix.field.LastLiquidityInd;
 import quickfix.field.LastPx;
 import quickfix.field.LastQty;
@@ -117,8 +120,29 @@ public final class OrderReports {
                 .put(OrderCodes.ACCOUNT, request.order().account())
                 .put(Symbol.FIELD, instrument.symbol())
                 .put(OrderCodes.SIDE, OrderCodes.side(request.order().buy()))
-                .put(OrderQty.FIELD, quantity)
+                .put(OrderQty.FIELD, request.quantity() == 0 ? "" : quantity)
                 .put(LeavesQty.FIELD, status == OrdStatus.PENDING_NEW ? quantity : "0");
+    }
+
+    /** What the order of a dry run would do. */
+    FixBody preview(PendingRequest request, OrderPreviewedDecoder event) {
+        ListedInstrument instrument = instrument(request.order());
+        return new FixBody(MsgType.EXECUTION_REPORT)
+                .put(OrderID.FIELD, NONE)
+                .put(ClOrdID.FIELD, request.clientId())
+                .put(ExecType.FIELD, ExecType.CALCULATED)
+                .put(OrdStatus.FIELD, OrdStatus.CALCULATED)
+                .put(OrderCodes.ACCOUNT, request.order().account())
+                .put(Symbol.FIELD, instrument.symbol())
+                .put(OrderCodes.SIDE, OrderCodes.side(request.order().buy()))
+                .put(OrderQty.FIELD, instrument.lot().text(event.quantity()))
+                .put(LeavesQty.FIELD, instrument.lot().text(event.remaining()))
+                .put(CumQty.FIELD, instrument.lot().text(event.filled()))
+                .put(AvgPx.FIELD, event.filled() == 0 ? "0" : instrument.averagePrice(event.filled(), event.value()))
+                .put(LastQty.FIELD, 0)
+                .put(GrossTradeAmt.FIELD, instrument.quote().text(event.value()))
+                .put(Commission.FIELD, instrument.quote().text(event.fee()))
+                .put(CommType.FIELD, CommType.ABSOLUTE);
     }
 
     /** A report on a request that did not go to the exchange. It repeats the fields of the request. */
@@ -212,6 +236,7 @@ public final class OrderReports {
         return new FixBody(MsgType.EXECUTION_REPORT)
                 .put(OrderID.FIELD, order.id)
                 .put(ClOrdID.FIELD, order.clientId)
+                .put(ClOrdLinkID.FIELD, order.parentId == 0 ? "" : String.valueOf(order.parentId))
                 .put(ExecType.FIELD, execType)
                 .put(OrdStatus.FIELD, order.status)
                 .put(OrderCodes.ACCOUNT, order.identity.account())

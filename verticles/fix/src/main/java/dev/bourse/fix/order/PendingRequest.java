@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * A request of the client, until an output answers it.
  *
- * @param originalId the OrigClOrdID, empty if there is none
+ * @param originalId the OrigClOrdID, empty if there is none. The new orders of a list have a key of that list
  * @param order the order. For a mass cancel, its account and its instrument or 0
  * @param command for the exchange. Its correlation id has its number in the session's stream
  */
@@ -21,8 +21,10 @@ record PendingRequest(
     /** What the client asks for. */
     enum Kind {
         NEW,
+        DRY_RUN,
         REPLACE,
         CANCEL,
+        /** At once, or by the dead man's switch. */
         MASS_CANCEL,
         /** Only uses up its number, and gets no report. */
         VOID
@@ -42,6 +44,19 @@ record PendingRequest(
 
     int number() {
         return CommandStreams.numberOf(correlationId());
+    }
+
+    /** Whether both requests are orders of one NewOrderList. */
+    boolean isListedWith(PendingRequest other) {
+        return isListed() && other.isListed() && originalId.equals(other.originalId);
+    }
+
+    boolean isListed() {
+        return isOrder() && !originalId.isEmpty();
+    }
+
+    boolean isOrder() {
+        return kind == Kind.NEW || kind == Kind.DRY_RUN;
     }
 
     /** The command, or a void one with the same number if the request is too old. The exchange applies one of them. */

@@ -1,11 +1,15 @@
 package dev.bourse.fix.order;
 
+import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.AllCancelledDecoder;
 import dev.bourse.exchange.protocol.CancelReason;
+import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
+import dev.bourse.exchange.protocol.OrderPreviewedDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
 import dev.bourse.exchange.protocol.RejectedDecoder;
@@ -18,6 +22,7 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +34,10 @@ public final class ReportRouter implements OutputListener {
     private final Int2ObjectHashMap<OrderReporter> byStream = new Int2ObjectHashMap<>();
     private final Long2ObjectHashMap<OrderReporter> byOrder = new Long2ObjectHashMap<>();
     private final List<OrderReporter> dropCopies = new ArrayList<>();
+    private final UnsafeBuffer acceptedBytes = new UnsafeBuffer(new byte[OrderAcceptedDecoder.BLOCK_LENGTH]);
+    /** An order whose options are the next output. Sessions get both at once. */
+    private @Nullable OrderAcceptedDecoder withoutOptions;
+
     private long number;
     private long timeMicros;
 
@@ -65,6 +74,11 @@ public final class ReportRouter implements OutputListener {
         return number;
     }
 
+    /** The number of the last output that the sessions have got. */
+    long delivered() {
+        return withoutOptions == null ? number : number - 1;
+    }
+
     @Override
     public void onHeader(long next, long micros) {
         number = next;
@@ -73,12 +87,51 @@ public final class ReportRouter implements OutputListener {
 
     @Override
     public void onOrderAccepted(OrderAcceptedDecoder event) {
-        notify(requester(event.correlationId()), session -> {
-            if (session.accepted(event)) {
-                byOrder.put(event.orderId(), session);
-            }
-        });
-        notifyWithCopies(null, session -> session.accepted(event));
+        if (event.hasOptions() == Flag.NO) {
+            accept(event, OrderOptions.NONE);
+        } else {
+            acceptedBytes.putBytes(0, event.buffer(), event.offset(), OrderAcceptedDecoder.BLOCK_LENGTH);
+            withoutOptions = new OrderAcceptedDecoder()
+                    .wrap(acceptedBytes, 0, OrderAcceptedDecoder.BLOCK_LENGTH, OrderAcceptedDecoder.SCHEMA_VERSION);
+        }
+    }
+
+    @Override
+    public void onOrderOptionsSet(OrderOptionsSetDecoder event) {
+        OrderAcceptedDecoder order = withoutOptions;
+        withoutOptions = null;
+        if (order != null) {
+            accept(order, OrderOptions.of(event));
+        }
+    }
+
+    /** An exit order belongs to the session of its bracket, and not to that of the command that has caused it. */
+    private void accept(OrderAcceptedDecoder event, OrderOptions options) {
+        notify(
+                options.parentId() == 0 ? requester(event.correlationId()) : ownerOfBracket(options.parentId()),
+                session -> {
+                    if (session.accepted(event, options)) {
+                        byOrder.put(event.orderId(), session);
+                    }
+                });
+        notifyWithCopies(null, session -> session.accepted(event, options));
+    }
+
+    private @Nullable OrderReporter ownerOfBracket(long id) {
+        return byStream.values().stream()
+                .filter(session -> !session.dropCopy && session.orders.find(id) != null)
+                .findAny()
+                .orElse(null);
+    }
+
+    @Override
+    public void onOrderPreviewed(OrderPreviewedDecoder event) {
+        notify(requester(event.correlationId()), session -> session.previewed(event));
+    }
+
+    @Override
+    public void onCancelTimerSet(CancelTimerSetDecoder event) {
+        notify(requester(event.correlationId()), session -> session.timerSet(event));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.bourse.fix.order;
 
+import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.exchange.session.CommandStreams;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * its command is sent. The command can be sent any number of times, see {@link CommandStreams}. Not thread-safe.
  */
 public final class RequestQueue {
+    /** The most orders of a list. They are one entry of the exchange's log. */
+    static final int MAX_LIST = ExchangeClient.MAX_TOGETHER;
+
     /** If no output answers for this time, the commands may be lost. */
     private static final long RESEND_MILLIS = 2_000;
 
@@ -63,9 +67,9 @@ public final class RequestQueue {
      * Sends the stored commands that are due.
      *
      * @param lifetimeMillis older requests are rejected, unless the exchange has them already or they cancel an order
-     * @param exchange returns false if it cannot take a command now
+     * @param exchange takes one command, or those of a list. Returns false if it cannot take them now
      */
-    public void send(long nowMillis, long lifetimeMillis, Predicate<byte[]> exchange) {
+    public void send(long nowMillis, long lifetimeMillis, Predicate<List<byte[]>> exchange) {
         if (!Objects.equals(oldest, pending.peek())) {
             oldest = pending.peek();
             oldestSince = nowMillis;
@@ -74,10 +78,24 @@ public final class RequestQueue {
             unsent.clear();
             unsent.addAll(pending);
         }
-        while (startsAtOrBefore(unsent, stored)
-                && exchange.test(unsent.getFirst().commandUnlessBefore(nowMillis - lifetimeMillis))) {
-            unsent.remove();
+        while (startsAtOrBefore(unsent, stored)) {
+            List<byte[]> commands = nextCommands(nowMillis - lifetimeMillis);
+            if (!exchange.test(commands)) {
+                return;
+            }
+            commands.forEach(sent -> unsent.remove());
         }
+    }
+
+    /** The requests of a list have come in one message, so they are stored together. */
+    private List<byte[]> nextCommands(long oldestMillis) {
+        PendingRequest first = unsent.getFirst();
+        return first.isListed()
+                ? unsent.stream()
+                        .takeWhile(first::isListedWith)
+                        .map(request -> request.commandUnlessBefore(oldestMillis))
+                        .toList()
+                : List.of(first.commandUnlessBefore(oldestMillis));
     }
 
     int stream() {

@@ -35,10 +35,7 @@ final class SessionOrders {
 
     /** The open orders, oldest first. */
     List<SessionOrder> open() {
-        return byId.values().stream()
-                .filter(SessionOrder::isOpen)
-                .sorted(Comparator.comparingLong(order -> order.id))
-                .toList();
+        return unfinished().stream().filter(SessionOrder::isOpen).toList();
     }
 
     boolean isIdle() {
@@ -64,10 +61,31 @@ final class SessionOrders {
 
     void end(SessionOrder order, char status) {
         order.status = status;
-        ended.add(order);
+        if (!order.awaitsExit) {
+            ended.add(order);
+        }
         if (ended.size() > MAX_ENDED) {
             remove(ended.remove());
         }
+    }
+
+    /** An exit order has all shares of its bracket. Until then, the session must know the bracket and is not idle. */
+    void protect(long bracketId) {
+        SessionOrder bracket = find(bracketId);
+        if (bracket != null && bracket.awaitsExit) {
+            bracket.awaitsExit = false;
+            if (!bracket.isOpen()) {
+                end(bracket, bracket.status);
+            }
+        }
+    }
+
+    /** The open orders and the brackets that wait for their exit, oldest first. */
+    List<SessionOrder> unfinished() {
+        return byId.values().stream()
+                .filter(order -> order.isOpen() || order.awaitsExit)
+                .sorted(Comparator.comparingLong(order -> order.id))
+                .toList();
     }
 
     void remove(SessionOrder order) {
@@ -79,7 +97,7 @@ final class SessionOrders {
     void save(EntryBytes out) {
         out.putLong(byId.size());
         ended.forEach(order -> order.save(out));
-        open().forEach(order -> order.save(out));
+        unfinished().forEach(order -> order.save(out));
         requests.save(out);
     }
 

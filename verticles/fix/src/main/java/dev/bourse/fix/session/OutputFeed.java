@@ -41,7 +41,7 @@ final class OutputFeed {
 
     OutputFeed(GatewayParts gateway) {
         this.gateway = gateway;
-        gateway.exchange().onOutputs((number, buffer, offset, length) -> route(router, live, buffer, offset));
+        gateway.exchange().onOutputs((number, buffer, offset, length) -> routeLive(number, buffer, offset));
         gateway.exchange().onReplaced(() -> logOut(live, "The gateway has restarted its model"));
     }
 
@@ -50,9 +50,7 @@ final class OutputFeed {
             waiting.add(session);
             return;
         }
-        if (live.isEmpty()) {
-            router = new ReportRouter(present());
-        }
+        continueAfter(present());
         live.add(session);
         session.orders.follow(router);
         session.onCaughtUp();
@@ -86,11 +84,21 @@ final class OutputFeed {
         return gateway.exchange().model().applied();
     }
 
+    /** The router also reads without sessions, because the next one may begin between an order and its options. */
+    private void routeLive(long number, DirectBuffer buffer, int offset) {
+        continueAfter(number - 1);
+        route(router, live, buffer, offset);
+    }
+
+    private void continueAfter(long number) {
+        if (live.isEmpty() && router.number() != number) {
+            router = new ReportRouter(number);
+        }
+    }
+
     private static void route(ReportRouter to, Collection<FixSession> sessions, DirectBuffer buffer, int offset) {
         try {
-            if (!sessions.isEmpty()) {
-                to.onOutput(buffer, offset);
-            }
+            to.onOutput(buffer, offset);
         } catch (RuntimeException fault) {
             LOG.error("cannot report output {}", to.number(), fault);
             List.copyOf(sessions).forEach(session -> session.onLost("its state may be incomplete"));

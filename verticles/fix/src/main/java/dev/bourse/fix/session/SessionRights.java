@@ -82,6 +82,15 @@ final class SessionRights implements OrderClient {
     }
 
     @Override
+    public void admit(Call call, int commands) {
+        // The message itself has counted for the first command.
+        for (int counted = 1; counted < commands && limit == null; counted++) {
+            count();
+        }
+        admit(call);
+    }
+
+    @Override
     public void admitStatusReports(int count) {
         if (statusReports.take(clock.nanos()) > 0) {
             throw Problem.of(

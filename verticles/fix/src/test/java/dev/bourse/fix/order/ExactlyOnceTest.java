@@ -25,7 +25,7 @@ class ExactlyOnceTest {
         assertThat(session.reporter.requests().size()).isZero();
         assertThat(fields(session, ExactlyOnceTest::answersARequest, 11)).containsExactlyInAnyOrderElementsOf(requests);
         EventRing events = session.model().account(1).orElseThrow().events();
-        assertThat(fields(session, message -> FixFrames.field(message, 150).matches("[045F]"), 17))
+        assertThat(fields(session, message -> FixFrames.field(message, 150).matches("[045DF]"), 17))
                 .isEqualTo(IntStream.range(0, events.size())
                         .mapToObj(index -> String.valueOf(events.get(index).sequence()))
                         .toList());
@@ -45,9 +45,14 @@ class ExactlyOnceTest {
         int stored = 0;
         for (int step = 0; step < 250; step++) {
             session.nowMillis += random.nextInt(1_500);
-            switch (random.nextInt(12)) {
+            switch (random.nextInt(13)) {
                 case 0, 1, 2 -> {
                     session.receive(request(requests.size(), random));
+                    requests.add("r" + requests.size());
+                }
+                case 11 -> {
+                    session.receiveList("66=list", order(requests.size(), random), order(requests.size() + 1, random));
+                    requests.add("r" + requests.size());
                     requests.add("r" + requests.size());
                 }
                 case 3, 4 -> {
@@ -55,7 +60,7 @@ class ExactlyOnceTest {
                     stored = requests.size();
                 }
                 case 5, 6 -> session.sendCommands(() -> random.nextInt(6) > 0);
-                case 7, 8 -> session.readOutputs(random.nextInt(session.outputs.size()));
+                case 7, 8 -> session.readOutputs(random.nextInt(random.nextBoolean() ? 4 : session.outputs.size()));
                 case 9 -> session.sell(1 + random.nextInt(4));
                 case 10 ->
                     session.commands.stream()
@@ -77,12 +82,19 @@ class ExactlyOnceTest {
             case 0 -> "35=q|530=7" + fields;
             case 1, 2 -> "35=F" + fields + original;
             case 3, 4, 5 -> "35=G" + fields + original;
-            default -> "35=D" + fields;
+            default -> "35=D|" + order(number, random);
         };
     }
 
+    /** A plain order, a bracket or a dry run. */
+    private static String order(int number, Random random) {
+        String options = List.of("", "", "|8022=105|8023=95", "|8025=Y").get(random.nextInt(4));
+        return "11=r" + number + "|44=100|38=" + random.nextInt(9) + options;
+    }
+
     private static boolean answersARequest(String message) {
-        return FixFrames.field(message, 150).matches("[08]?")
+        return (FixFrames.field(message, 150).matches("[08B]?")
+                        && FixFrames.field(message, 583).isEmpty())
                 || !FixFrames.field(message, 41).isEmpty();
     }
 

@@ -3,7 +3,6 @@ package dev.bourse.fix.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.fix.FixText;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,14 +28,14 @@ class OrderMessagesTest {
     void anOrderIsRejectedWithItsReason(String change, String reason) {
         session.receive(BUY + "|" + change);
 
-        expect("11=a|150=8|39=8|" + reason);
+        session.expect("11=a|150=8|39=8|" + reason);
     }
 
     @Test
     void aNumberThatIsTooLongIsRejectedAndNotCut() {
         session.receive(BUY + "|38=" + "0".repeat(63) + "10");
 
-        expect("11=a|150=8");
+        session.expect("11=a|150=8");
     }
 
     @Test
@@ -46,7 +45,7 @@ class OrderMessagesTest {
         session.receive("35=G|11=b|41=a|44=99");
         session.receive("35=F|11=c|41=b");
 
-        expect("150=I|39=A", "11=a|150=0", "11=b|41=a|150=5|44=99.00|38=10", "11=c|41=b|150=4");
+        session.expect("150=I|39=A", "11=a|150=0", "11=b|41=a|150=5|44=99.00|38=10", "11=c|41=b|150=4");
     }
 
     @Test
@@ -61,18 +60,18 @@ class OrderMessagesTest {
         session.receive("35=G|11=b|41=a|44=99|97=Y");
         session.receive(BUY + "|97=Y");
 
-        expect("35=9|102=6", "150=I|44=98.00");
+        session.expect("35=9|102=6", "150=I|44=98.00");
     }
 
     @Test
     void aMarketOrderEndsAtOnceAndADayOrderWithTheDay() {
         session.receive("35=D|11=m|40=1|59=0|38=1");
         session.receive(BUY);
-        expect("11=m|59=3", "11=m|150=4|58=unfilled", "11=a|59=0");
+        session.expect("11=m|59=3", "11=m|150=4|58=unfilled", "11=a|59=0");
 
         session.endDay();
 
-        expect("11=a|150=C|39=C|151=0");
+        session.expect("11=a|150=C|39=C|151=0");
     }
 
     @Test
@@ -83,7 +82,7 @@ class OrderMessagesTest {
 
         session.sell(1);
 
-        expect("11=a|150=F", "11=stop|150=D|58=triggered");
+        session.expect("11=a|150=F", "11=stop|150=D|58=triggered");
     }
 
     @Test
@@ -93,7 +92,7 @@ class OrderMessagesTest {
         session.sendCommands(() -> false);
         session.die();
         session.nowMillis += SimulatedFixSession.LIFETIME_MILLIS + 1;
-        expect("11=a|150=8");
+        session.expect("11=a|150=8");
         session.restartExchangeFromSnapshot();
 
         session.apply(session.commands.getFirst());
@@ -105,7 +104,7 @@ class OrderMessagesTest {
     void anOrderThatWasFirstSentLongAgoIsRejected() {
         session.receive(BUY + "|122=20260101-09:00:00|52=20260101-10:00:00");
 
-        expect("11=a|150=8");
+        session.expect("11=a|150=8");
     }
 
     @Test
@@ -122,10 +121,6 @@ class OrderMessagesTest {
 
         FixText.assertHas(session.delivered.get(0), "35=B");
         FixText.assertHas(session.delivered.get(1), "11=a|150=I|14=4");
-        expect("11=b|150=4|14=4");
-    }
-
-    private void expect(String... messages) {
-        assertThat(session.settle()).zipSatisfy(List.of(messages), FixText::assertHas);
+        session.expect("11=b|150=4|14=4");
     }
 }

@@ -12,6 +12,7 @@ import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.session.Messages;
 import dev.bourse.exchange.session.SequencedExchange;
+import dev.bourse.fix.FixText;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.FixFrames;
 import dev.bourse.gateway.access.Call;
@@ -22,7 +23,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import quickfix.FieldMap;
 import quickfix.FieldNotFound;
+import quickfix.Group;
 import quickfix.Message;
 import quickfix.SessionID;
 
@@ -34,7 +37,7 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
     /** The messages that were stored, and the commands that were ever sent. */
     final List<String> delivered = new ArrayList<>();
 
-    final List<byte[]> commands = new ArrayList<>();
+    final List<List<byte[]>> commands = new ArrayList<>();
     final List<UnsafeBuffer> outputs = new ArrayList<>();
     long nowMillis = 1_700_000_000_000L;
     OrderReporter reporter = new OrderReporter(this, STREAM, false);
@@ -68,11 +71,31 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
     /** Takes a message with the fields of a limit order to buy, unless it has others. */
     void receive(String fields) {
         Message message = new Message();
-        for (String field : ("55=ACME|40=2|" + (fields.startsWith("35=q") ? "" : "54=1|") + fields).split("\\|", -1)) {
+        fill(message.getHeader(), message, (fields.startsWith("35=q") ? "" : "54=1|") + fields);
+        handle(message);
+    }
+
+    /** Takes a NewOrderList of such orders. */
+    void receiveList(String fields, String... orders) {
+        Message message = new Message();
+        fill(message.getHeader(), message, "35=E|68=" + orders.length + "|" + fields);
+        for (String order : orders) {
+            Group entry = new Group(73, 11);
+            fill(message.getHeader(), entry, "54=1|" + order);
+            message.addGroup(entry);
+        }
+        handle(message);
+    }
+
+    private static void fill(FieldMap header, FieldMap body, String fields) {
+        for (String field : ("55=ACME|40=2|" + fields).split("\\|", -1)) {
             String[] parts = field.split("=", 2);
             int tag = Integer.parseInt(parts[0]);
-            (Set.of(52, 97, 122).contains(tag) ? message.getHeader() : message).setString(tag, parts[1]);
+            (Set.of(52, 97, 122).contains(tag) ? header : body).setString(tag, parts[1]);
         }
+    }
+
+    private void handle(Message message) {
         try {
             new OrderMessages(this, reporter).handle(message.getString(35), message, nowMillis);
         } catch (FieldNotFound missing) {
@@ -134,11 +157,15 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
 
     /** Account 2 sells at 100 to the orders in the book. */
     void sell(long quantity) {
+        sell(quantity, 10_000);
+    }
+
+    void sell(long quantity, long ticks) {
         writer.place(0, 2, 1)
                 .side(Side.SELL)
                 .orderType(OrderType.LIMIT)
                 .timeInForce(TimeInForce.IOC)
-                .price(10_000)
+                .price(ticks)
                 .quantity(quantity);
         operate(CommandWriter.PLACE);
     }
@@ -147,17 +174,30 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
         operate(writer.market().endDay(0));
     }
 
-    void apply(byte[] sent) {
-        UnsafeBuffer batch = new UnsafeBuffer(new byte[512]);
-        int start = new CommandBatchEncoder()
+    void passSeconds(int seconds) {
+        nowMillis += seconds * 1_000L;
+        exchange.passTime(nowMillis * 1_000);
+    }
+
+    /** Applies commands as one entry of the log. */
+    void apply(List<byte[]> sent) {
+        UnsafeBuffer batch = new UnsafeBuffer(new byte[8_192]);
+        int end = new CommandBatchEncoder()
                 .wrapAndApplyHeader(batch, 0, new MessageHeaderEncoder())
                 .clientId(1)
-                .firstSequence(++sequence)
-                .answeredBelow(sequence)
+                .firstSequence(sequence + 1)
+                .answeredBelow(sequence + 1)
                 .limit();
-        batch.putBytes(start, sent);
-        assertThat(exchange.apply(batch, 0, start + sent.length, 1, nowMillis * 1_000))
-                .isTrue();
+        for (byte[] each : sent) {
+            batch.putBytes(end, each);
+            end += each.length;
+            sequence++;
+        }
+        assertThat(exchange.apply(batch, 0, end, 1, nowMillis * 1_000)).isTrue();
+    }
+
+    void expect(String... messages) {
+        assertThat(settle()).zipSatisfy(List.of(messages), FixText::assertHas);
     }
 
     private void operate(int length) {
@@ -191,6 +231,9 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
 
     @Override
     public void admit(Call call) {}
+
+    @Override
+    public void admit(Call call, int count) {}
 
     @Override
     public int cancellingAccount(int named) {

@@ -57,12 +57,11 @@ final class BinaryFields {
     }
 
     /** The body of a change of an order. */
-    static Fields of(ReplaceOrderDecoder change, ListedInstrument instrument) {
+    static BinaryFields of(ReplaceOrderDecoder change, ListedInstrument instrument) {
         return new BinaryFields()
                 .steps("price", change.price(), instrument.tick())
                 .steps("quantity", change.quantity(), instrument.lot())
-                .steps("stopPrice", change.stopPrice(), instrument.tick())
-                .build();
+                .steps("stopPrice", change.stopPrice(), instrument.tick());
     }
 
     /** The parameters of a call for an account. */
@@ -75,6 +74,11 @@ final class BinaryFields {
         return ofAccount(account)
                 .text("id", new OrderReference(orderId, clientOrderId).toString())
                 .build();
+    }
+
+    /** These fields as a command of a batch, which names its order itself. */
+    Map<String, @Nullable Object> inBatch(int account, long orderId, String clientOrderId) {
+        return whole("account", account).text("id", new OrderReference(orderId, clientOrderId).toString()).values;
     }
 
     BinaryFields text(String name, String text) {

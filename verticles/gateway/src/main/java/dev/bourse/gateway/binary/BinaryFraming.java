@@ -1,5 +1,7 @@
 package dev.bourse.gateway.binary;
 
+import dev.bourse.client.protocol.BatchDecoder;
+import dev.bourse.client.protocol.CancelAfterDecoder;
 import dev.bourse.client.protocol.CancelOrderDecoder;
 import dev.bourse.client.protocol.CancelOrdersDecoder;
 import dev.bourse.client.protocol.HeartbeatDecoder;
@@ -52,7 +54,7 @@ public final class BinaryFraming {
         if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID) {
             fail("schemaId " + header.schemaId() + " is not allowed, allowed is " + MessageHeaderDecoder.SCHEMA_ID);
         } else if (shortest == 0) {
-            fail("templateId " + header.templateId() + " is not allowed, allowed are 1 to 6 and 10");
+            fail("templateId " + header.templateId() + " is not allowed, allowed are 1 to 8 and 10");
         } else if (header.blockLength() < shortest || header.blockLength() > MAX_BLOCK) {
             fail("blockLength %d is not allowed, allowed are %d to %d"
                     .formatted(header.blockLength(), shortest, MAX_BLOCK));
@@ -80,6 +82,8 @@ public final class BinaryFraming {
             case ReplaceOrderDecoder.TEMPLATE_ID -> ReplaceOrderDecoder.BLOCK_LENGTH;
             case CancelOrderDecoder.TEMPLATE_ID -> CancelOrderDecoder.BLOCK_LENGTH;
             case CancelOrdersDecoder.TEMPLATE_ID -> CancelOrdersDecoder.BLOCK_LENGTH;
+            case CancelAfterDecoder.TEMPLATE_ID -> CancelAfterDecoder.BLOCK_LENGTH;
+            case BatchDecoder.TEMPLATE_ID -> BatchDecoder.BLOCK_LENGTH;
             case HeartbeatDecoder.TEMPLATE_ID -> HeartbeatDecoder.BLOCK_LENGTH;
             default -> 0;
         };

@@ -8,6 +8,7 @@ import dev.bourse.client.protocol.MessageHeaderDecoder;
 import dev.bourse.client.protocol.SubscribeDecoder;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.binary.BinaryCalls.BinaryAnswer;
 import dev.bourse.gateway.binary.BinaryCalls.BinaryCaller;
 import dev.bourse.gateway.identity.Signatures.Signed;
 import dev.bourse.gateway.model.Account;
@@ -18,7 +19,6 @@ import dev.bourse.gateway.service.EventCalls;
 import dev.bourse.gateway.service.EventStreams.EventSink;
 import dev.bourse.gateway.service.EventStreams.EventStream;
 import dev.bourse.shared.access.Role;
-import dev.bourse.shared.http.Reply;
 import dev.bourse.shared.http.Responses;
 import dev.bourse.shared.http.limit.Address;
 import dev.bourse.shared.http.problem.ErrorCode;
@@ -28,6 +28,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.parsetools.RecordParser;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +74,8 @@ final class BinarySession implements EventSink {
     void start() {
         socket.drainHandler(drained -> resume());
         input.exceptionHandler(failed -> socket.close());
-        new BinaryFraming(input, this::onRequest, fault -> logOut(LogoutReason.MALFORMED, fault)).start();
+        Consumer<String> malformed = fault -> logOut(LogoutReason.MALFORMED, fault);
+        new BinaryFraming(input, new BatchCollector(this::onRequest, malformed), malformed).start();
     }
 
     /** Ends a silent session, and sends a heartbeat to any other. Call it each second. */
@@ -133,7 +135,8 @@ final class BinarySession implements EventSink {
         logOut(LogoutReason.TOO_SLOW, "The gateway no longer has the events after sequence " + sequence);
     }
 
-    private void onRequest(int template, DirectBuffer block) {
+    private void onRequest(BinaryRequest request) {
+        int template = request.template();
         receivedMillis = services.clock().millis();
         checkKey(receivedMillis);
         if (ended) {
@@ -144,49 +147,56 @@ final class BinarySession implements EventSink {
         } else if (template == HeartbeatDecoder.TEMPLATE_ID) {
             countUnmetered();
         } else {
-            answer(template, block);
+            answer(request);
         }
         if (!mayRead()) {
             input.pause();
         }
     }
 
-    private void answer(int template, DirectBuffer block) {
-        long requestId = block.getLong(LogonDecoder.requestIdEncodingOffset(), MessageHeaderDecoder.BYTE_ORDER);
+    private void answer(BinaryRequest request) {
         inFlight++;
-        execute(template, block).onComplete(result -> {
+        execute(request).onComplete(result -> {
             inFlight--;
             server.countAnswer(result.succeeded());
             if (result.succeeded()) {
-                output.confirmed(requestId, result.result());
+                result.result().writeTo(output);
                 return;
             }
             Problem problem = Responses.problem(result.cause(), 0);
-            output.rejected(requestId, problem);
-            if (template == LogonDecoder.TEMPLATE_ID) {
+            request.parts().forEach(part -> output.rejected(part.id(), problem));
+            output.rejected(request.id(), problem);
+            if (request.template() == LogonDecoder.TEMPLATE_ID) {
                 logOut(LogoutReason.NOT_LOGGED_ON, problem.detail());
             } else if (problem.code() == ErrorCode.TOO_MANY_REQUESTS) {
+                unmetered += request.parts().size();
                 countUnmetered();
             }
         });
     }
 
-    private Future<JsonObject> execute(int template, DirectBuffer block) {
+    private Future<BinaryAnswer> execute(BinaryRequest request) {
+        DirectBuffer block = request.block();
         try {
             services.rates().admit(address);
             services.rates().admit(principal);
             services.exchange().requireCurrent();
-            return switch (template) {
-                case LogonDecoder.TEMPLATE_ID -> logOn(new LogonDecoder().wrap(block, 0, block.capacity(), VERSION));
+            return switch (request.template()) {
+                case LogonDecoder.TEMPLATE_ID ->
+                    logOn(new LogonDecoder().wrap(block, 0, block.capacity(), VERSION))
+                            .map(reply -> BinaryAnswer.confirming(request, reply));
                 case SubscribeDecoder.TEMPLATE_ID ->
-                    subscribe(new SubscribeDecoder().wrap(block, 0, block.capacity(), VERSION));
+                    subscribe(new SubscribeDecoder().wrap(block, 0, block.capacity(), VERSION))
+                            .map(reply -> BinaryAnswer.confirming(request, reply));
                 default ->
                     services.calls()
                             .answer(
-                                    new BinaryCaller(principal, address, cancelOnDisconnect.connectionId()),
-                                    template,
-                                    block)
-                            .map(Reply::body);
+                                    new BinaryCaller(
+                                            principal,
+                                            address,
+                                            cancelOnDisconnect.connectionId(),
+                                            () -> services.rates().admit(principal)),
+                                    request);
             };
         } catch (RuntimeException fault) {
             return Future.failedFuture(fault);

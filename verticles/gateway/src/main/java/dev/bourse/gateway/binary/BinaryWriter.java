@@ -13,15 +13,19 @@ import dev.bourse.client.protocol.OrderEventEncoder;
 import dev.bourse.client.protocol.OrderExecutedEncoder;
 import dev.bourse.client.protocol.OrderReplacedEncoder;
 import dev.bourse.client.protocol.OrderTriggeredEncoder;
+import dev.bourse.client.protocol.PreviewedEncoder;
 import dev.bourse.client.protocol.RejectedEncoder;
 import dev.bourse.client.protocol.Side;
 import dev.bourse.gateway.model.AccountEvent;
+import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
+import dev.bourse.gateway.model.Step;
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.shared.http.Responses;
+import dev.bourse.shared.http.problem.ErrorCode;
 import dev.bourse.shared.http.problem.Problem;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
-import java.util.Objects;
 import org.agrona.ExpandableArrayBuffer;
 
 /** Encodes the messages for one connection, and collects them for one write. */
@@ -60,15 +64,49 @@ final class BinaryWriter {
                 .repeated(flag(reply.containsKey("repeated")));
     }
 
+    /** Adds the answer to a dry run. */
+    void previewed(long requestId, JsonObject reply, ListedInstrument instrument) {
+        if (reply.containsKey("problem")) {
+            rejected(requestId, reply.getJsonObject("problem"));
+            return;
+        }
+        new PreviewedEncoder()
+                .wrapAndApplyHeader(buffer, append(PreviewedEncoder.BLOCK_LENGTH), header)
+                .requestId(requestId)
+                .quantity(count(instrument.lot(), reply, "quantity"))
+                .filled(count(instrument.lot(), reply, "filledQuantity"))
+                .remaining(count(instrument.lot(), reply, "remainingQuantity"))
+                .value(count(instrument.quote().step(), reply, "value"))
+                .fee(count(instrument.quote().step(), reply, "fee"));
+    }
+
+    /** Adds the answer to a request of a batch. */
+    void result(long requestId, JsonObject result) {
+        if (result.containsKey("problem")) {
+            rejected(requestId, result.getJsonObject("problem"));
+        } else {
+            confirmed(requestId, result.getJsonObject("order"));
+        }
+    }
+
     void rejected(long requestId, Problem problem) {
+        rejected(requestId, Responses.document(problem), problem.retryAfterSeconds());
+    }
+
+    /** The exchange counts orders by the second. */
+    private void rejected(long requestId, JsonObject problem) {
+        rejected(requestId, problem, problem.getInteger("status") == ErrorCode.TOO_MANY_REQUESTS.status() ? 1 : 0);
+    }
+
+    private void rejected(long requestId, JsonObject problem, long retryAfterSeconds) {
         new RejectedEncoder()
                 .wrapAndApplyHeader(buffer, append(RejectedEncoder.BLOCK_LENGTH), header)
                 .requestId(requestId)
-                .status(problem.code().status())
-                .retryAfter(Math.clamp(problem.retryAfterSeconds(), 0, RejectedEncoder.retryAfterMaxValue()))
-                .code(problem.code().word())
-                .field(cut(Objects.requireNonNullElse(problem.field(), ""), RejectedEncoder.fieldLength()))
-                .detail(cut(problem.detail(), RejectedEncoder.detailLength()));
+                .status(problem.getInteger("status"))
+                .retryAfter(Math.clamp(retryAfterSeconds, 0, RejectedEncoder.retryAfterMaxValue()))
+                .code(problem.getString("code"))
+                .field(cut(problem.getString("field", ""), RejectedEncoder.fieldLength()))
+                .detail(cut(problem.getString("detail"), RejectedEncoder.detailLength()));
     }
 
     void heartbeat(long timeMicros) {
@@ -162,6 +200,10 @@ final class BinaryWriter {
         length += MessageHeaderEncoder.ENCODED_LENGTH + blockLength;
         buffer.checkLimit(length);
         return offset;
+    }
+
+    private static long count(Step step, JsonObject reply, String name) {
+        return step.count(name, reply.getString(name));
     }
 
     private static Flag flag(boolean value) {

@@ -72,9 +72,13 @@ public final class SequencerLink implements Exchange, Outputs {
     }
 
     @Override
-    public boolean offer(byte[] command) {
+    public boolean offer(List<byte[]> group) {
         ExchangeClient current = client;
-        return current != null && current.isConnected() && current.send(new UnsafeBuffer(command), 0, command.length);
+        if (current == null || !current.isConnected()) {
+            return false;
+        }
+        byte[] first = group.getFirst();
+        return group.size() == 1 ? current.send(new UnsafeBuffer(first), 0, first.length) : current.sendTogether(group);
     }
 
     private void dispatch(List<byte[]> group, Predicate<ExchangeClient> sending) {

@@ -14,9 +14,9 @@ public interface Exchange {
      */
     Future<CommittedAnswer> submit(byte[] command);
 
-    /** Sends a command whose outcome the caller takes from the outputs. Returns false if it cannot be sent now. */
-    default boolean offer(byte[] command) {
-        return !submit(command).failed();
+    /** As {@link #submitTogether}, for a caller that reads the outputs. Returns false if nothing can be sent now. */
+    default boolean offer(List<byte[]> commands) {
+        return !submitTogether(commands).failed();
     }
 
     /** Sends commands that the exchange applies in order and with no other command in between, or not at all. */

@@ -1,0 +1,176 @@
+package dev.bourse.fix.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.bourse.fix.FixText;
+import dev.bourse.fix.message.FixFrames;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What {@code docs/orders.md} describes, over FIX with the real core. */
+class OrderExtensionsTest {
+    private static final String BUY = "35=D|11=a|44=100|38=10";
+    private static final String BRACKET = BUY + "|8022=105|8023=97|8024=96";
+
+    private final SimulatedFixSession session = new SimulatedFixSession();
+
+    @Test
+    void theExitOfABracketIsReportedGrowsAndCanBeChanged() {
+        session.receive(BRACKET);
+        String bracket = FixFrames.field(session.settle().getFirst(), 37);
+        session.sell(4);
+        session.sell(6);
+        session.expect(
+                "11=a|150=F|14=4",
+                "150=0|54=2|38=4|44=105.00|99=97.00|583=" + bracket,
+                "11=a|150=F|39=2",
+                "150=D|38=10|58=enlarged|583=" + bracket);
+        String exit = FixFrames.field(session.delivered.getLast(), 11);
+
+        session.receive("35=G|11=b|54=2|99=98|41=" + exit);
+        session.receive("35=G|11=c|54=2|99=200|41=b");
+        session.receive("35=F|11=d|54=2|41=b");
+
+        session.expect("11=b|150=5|99=98.00|41=" + exit, "35=9|11=c|39=0", "11=d|150=4");
+        assertThat(session.reporter.orders.isIdle()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7})
+    void theExitIsReportedOnceIfTheProcessDiesWithinTheCommand(int outputsRead) {
+        session.receive(BRACKET);
+        session.settle();
+        session.sell(10);
+        session.readOutputs(outputsRead);
+        session.store(true);
+
+        session.die();
+        session.settle();
+
+        assertThat(session.delivered)
+                .extracting(report -> FixFrames.field(report, 150))
+                .containsExactly("0", "F", "0");
+    }
+
+    @Test
+    void anExitIsRestatedIfItsOutputsAreDeleted() {
+        session.receive(BRACKET);
+        session.settle();
+        session.sell(10);
+
+        session.reporter.skipLostOutputs();
+
+        session.expect("35=B", "11=a|150=I|39=2", "150=I|54=2|151=10");
+    }
+
+    @Test
+    void aStopLegReplacesItsLimitLeg() {
+        tradeAt100();
+        session.receive("35=D|11=oco|54=2|38=5|44=105|59=1|8020=Y|99=99|8021=98");
+        session.receive("35=D|11=bid|38=1|44=99");
+        session.expect("11=oco|150=0|44=105.00|99=99.00", "11=bid|150=0");
+
+        session.sell(1, 9_900);
+
+        assertThat(session.settle()).anySatisfy(report -> FixText.assertHas(report, "11=oco|150=D|44=98.00"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"211=2|18=a, 98.00, 101.00", "211=100|836=1, 99.00, 101.97"})
+    void aTrailingStopFollowsTheTrades(String distance, String first, String moved) {
+        tradeAt100();
+        session.receive("35=D|11=trail|54=2|38=5|40=3|" + distance);
+        session.receive("35=D|11=bid|38=1|44=103");
+        session.expect("11=trail|150=0|99=" + first, "11=bid|150=0");
+
+        session.sell(1);
+
+        session.expect("11=bid|150=F", "11=trail|150=D|58=moved|99=" + moved);
+    }
+
+    @Test
+    void anAmountGivesTheQuantityAndADryRunChangesNothing() {
+        session.receive("35=D|11=try|44=100|152=1050|8025=Y");
+        session.receive("35=D|11=too-much|44=100|38=1000000|8025=Y");
+        session.expect("11=try|37=NONE|150=B|39=B|38=10|14=0|151=10", "11=too-much|150=8|103=3");
+        assertThat(session.model().orderCount()).isZero();
+
+        session.receive("35=D|11=a|44=100|152=1050");
+
+        session.expect("11=a|150=0|38=10");
+    }
+
+    @Test
+    void aListIsOneEntryOfTheLogAndARejectionStopsNoOtherOrder() {
+        session.receiveList("66=1", "11=a|44=100|38=1", "11=b|55=OTHER", "11=c|44=100|38=0", "11=d|44=99|38=1");
+        session.receiveList("66=1", "11=e|44=100|38=1");
+        session.receive("35=F|11=f|41=a");
+        session.store(false);
+        session.die();
+
+        session.expect("11=a|150=0", "11=c|150=8", "11=d|150=0", "11=e|150=0", "11=f|150=4");
+        FixText.assertHas(session.delivered.getFirst(), "11=b|150=8");
+        assertThat(session.commands).extracting(List::size).containsExactly(3, 1, 1);
+
+        session.receiveList("97=Y", "11=d|44=99|38=1", "11=g|44=99|38=1");
+        session.expect("11=d|150=I", "11=g|150=0");
+    }
+
+    @Test
+    void aWrongListPlacesNothing() {
+        String[] many = IntStream.range(0, 21).mapToObj(id -> "11=" + id).toArray(String[]::new);
+
+        assertThatThrownBy(() -> session.receiveList("66=1", many)).hasMessageContaining("NoOrders(73) is '21'");
+        assertThatThrownBy(() -> session.receiveList("68=2", BUY)).hasMessageContaining("TotNoOrders(68)");
+        assertThatThrownBy(() -> session.receiveList("1385=1", BUY)).hasMessageContaining("ContingencyType(1385)");
+        assertThatThrownBy(() -> session.receiveList("8025=Y", BUY)).hasMessageContaining("DryRun(8025)");
+        session.expect();
+    }
+
+    @Test
+    void theDeadMansSwitchCancelsOrdersUnlessItIsTurnedOff() {
+        session.receive(BUY);
+        session.receive("35=q|11=on|530=7|8026=5");
+        session.receive("35=q|11=off|530=7|8026=0");
+        session.expect("150=0", "35=r|531=7|533=0|58=cancel-after: 2023-11-14T22:13:25Z", "58=cancel-after: off");
+        session.passSeconds(6);
+        session.receive("35=q|11=again|530=7|8026=5");
+        session.expect("11=again|531=7");
+
+        session.passSeconds(6);
+
+        session.expect("11=a|150=4");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "35=q|530=7|8026=soon, CancelAfter(8026)",
+        "35=q|530=7|8026=86401, CancelAfter(8026)",
+        "35=q|530=1|8026=5, MassCancelRequestType(530)",
+        "8025=yes, DryRun(8025)",
+        "8020=Y, StopPx(99)",
+        "8022=0, TakeProfitPx(8022)",
+        "8023=97.001, StopLossPx(8023)",
+        "18=a, PegOffsetValue(211)",
+        "211=2|836=2, PegOffsetType(836)",
+        "11=exit:1, ClOrdID(11)"
+    })
+    void aWrongFieldIsNamedAndChangesNothing(String fields, String name) {
+        session.receive(fields.startsWith("35=q") ? fields + "|11=a" : BUY + "|" + fields);
+
+        assertThat(session.settle()).singleElement().asString().contains("invalid-field: " + name);
+        assertThat(session.commands).isEmpty();
+    }
+
+    private void tradeAt100() {
+        session.receive(BUY);
+        session.settle();
+        session.sell(10);
+        session.settle();
+    }
+}

@@ -1,0 +1,19 @@
+package dev.bourse.gateway.binary;
+
+import dev.bourse.client.protocol.LogonDecoder;
+import dev.bourse.client.protocol.MessageHeaderDecoder;
+import java.util.List;
+import org.agrona.DirectBuffer;
+
+/**
+ * A complete request.
+ *
+ * @param block the message without its header
+ * @param parts the requests of a batch
+ */
+record BinaryRequest(int template, DirectBuffer block, List<BinaryRequest> parts) {
+    /** All requests begin with their id. */
+    long id() {
+        return block.getLong(LogonDecoder.requestIdEncodingOffset(), MessageHeaderDecoder.BYTE_ORDER);
+    }
+}

@@ -1,0 +1,136 @@
+package dev.bourse.gateway;
+
+import static dev.bourse.gateway.TestGateway.order;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.client.BinaryClient;
+import dev.bourse.client.protocol.Flag;
+import dev.bourse.client.protocol.OrderType;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** What {@code docs/orders.md} describes, over the binary gateway. */
+class BinaryOptionsIT extends BinaryVenue {
+
+    @Test
+    void contingentOrdersAndAmountsAreInTicksAndQuoteUnits() throws Exception {
+        BinaryMember member = subscribed(BinaryClient.NEW_EVENTS);
+        place(
+                member,
+                order -> buy(order, "a").price(1_000).takeProfitPrice(1_100).stopLossPrice(900));
+        sellOneShareAt50();
+        place(
+                member,
+                order -> buy(order, "b")
+                        .orderType(OrderType.OCO)
+                        .stopPrice(1_040)
+                        .stopLimitPrice(1_050));
+        place(
+                member,
+                order -> buy(order, "c")
+                        .orderType(OrderType.STOP_LIMIT)
+                        .price(1_030)
+                        .trailingDistance(20));
+        place(member, order -> buy(order, "d").quantity(0).amount(100_000));
+        member.client.cancelAll(orders -> {});
+
+        assertThat(member.events(10))
+                .startsWith(
+                        "a accepted 10 at 1000",
+                        "a MAKER of 10, fee 50",
+                        " accepted 10 at 1100, stop 900",
+                        "b accepted 10 at 990, stop 1040",
+                        "c accepted 10 at 1030, stop 1020",
+                        "d accepted 20 at 990");
+    }
+
+    @Test
+    void aDryRunHasTheCostOrTheReasonForARejection() throws Exception {
+        BinaryMember member = loggedOn(logon -> {});
+        sellOneShareAt50();
+
+        assertThat(place(
+                        member,
+                        order -> buy(order, "a").price(1_000).quantity(30).dryRun(Flag.YES)))
+                .isEqualTo("of 30, 10 for 50000 and 100, 20 open");
+        assertThat(place(member, order -> buy(order, "a").quantity(1_000_000).dryRun(Flag.YES)))
+                .contains("insufficient-funds");
+        assertThat(place(member, order -> buy(order, "a").dryRun(Flag.NULL_VAL)))
+                .isEqualTo("400 invalid-field dryRun");
+        assertThat(place(member, order -> buy(order, "a").price(1_000))).isEqualTo("confirmed");
+    }
+
+    @Test
+    void eachRequestOfABatchHasItsAnswer() throws Exception {
+        BinaryMember member = subscribed(BinaryClient.NEW_EVENTS);
+        place(member, order -> buy(order, "a"));
+
+        member.client.batch(5);
+        member.client.replace(change -> change.clientOrderId("a").price(980));
+        member.client.place(order -> buy(order, "b").dryRun(Flag.YES));
+        member.client.place(order -> buy(order, "c").quantity(1_000_000));
+        member.client.place(order -> buy(order, "d"));
+        member.client.cancel(order -> order.clientOrderId("d"));
+
+        assertThat(member.answers(6))
+                .containsExactly(
+                        "confirmed",
+                        "400 invalid-field dryRun",
+                        "422 insufficient-funds",
+                        "confirmed",
+                        "confirmed",
+                        "confirmed");
+        assertThat(member.events(4))
+                .endsWith("a replaced 10 at 980", "d accepted 10 at 990", "d cancelled 10, requested");
+    }
+
+    @Test
+    void aWrongBatchExecutesNothing() throws Exception {
+        BinaryMember member = loggedOn(logon -> {});
+        BinaryMember tooMany = loggedOn(logon -> {});
+
+        member.client.batch(2);
+        member.client.place(order -> buy(order, "a"));
+        member.client.place(order -> buy(order, "b").price(-1));
+        assertThat(member.answers(3)).allMatch(answer -> answer.startsWith("400 invalid-field"));
+        member.client.batch(2);
+        member.client.place(order -> buy(order, "a"));
+        member.client.cancelAll(orders -> {});
+        tooMany.client.batch(21);
+
+        assertThat(member.end()).startsWith("MALFORMED: templateId 6 is not allowed in a batch");
+        assertThat(tooMany.end()).startsWith("MALFORMED: requests 21");
+        assertThat(place(loggedOn(logon -> {}), order -> buy(order, "a"))).isEqualTo("confirmed");
+    }
+
+    @Test
+    void wrongRequestsOfABatchCountForTheRateLimit() throws Exception {
+        BinaryMember member = loggedOn(logon -> {});
+        List<String> answers = List.of();
+
+        for (int batches = 0; batches <= BURST / 20; batches++) {
+            member.client.batch(20);
+            for (int request = 0; request < 20; request++) {
+                member.client.place(order -> order.symbol("NONE"));
+            }
+            answers = member.answers(21);
+        }
+
+        assertThat(answers).containsOnly("429 too-many-requests");
+    }
+
+    @Test
+    void theDeadMansSwitchCancelsTheOrders() throws Exception {
+        BinaryMember member = subscribed(BinaryClient.NEW_EVENTS);
+        place(member, order -> buy(order, "a"));
+        member.client.cancelAfter(timer -> timer.seconds(1));
+        assertThat(member.answer()).isEqualTo("confirmed");
+
+        gateway.nowNanos.addAndGet(TimeUnit.SECONDS.toNanos(2));
+        member.client.cancelAfter(timer -> {});
+
+        assertThat(member.answer()).isEqualTo("confirmed");
+        assertThat(member.events(2).getLast()).startsWith("a cancelled 10");
+    }
+}
