@@ -67,7 +67,7 @@ record ExpectedResult(
         Map<String, LongList> signals = new TreeMap<>();
         rows(folder.resolve("signals.csv"), row -> {
             String[] columns = row.split(",", 5);
-            signals.computeIfAbsent(PythonEngine.stream(columns[1], columns[3]), stream -> new LongList())
+            signals.computeIfAbsent(StoredEngine.stream(columns[1], columns[3]), stream -> new LongList())
                     .addHash(row);
         });
         Map<String, Map<String, List<String>>> bars = new TreeMap<>();

@@ -212,7 +212,7 @@ final class Observer {
         for (Signal signal : batch.signals()) {
             count++;
             rows.computeIfAbsent(
-                            PythonEngine.stream(signal.symbol(), signal.source().engine()), symbol -> new LongList())
+                            StoredEngine.stream(signal.symbol(), signal.source().engine()), symbol -> new LongList())
                     .addHash(SignalRow.of(signal));
         }
     }

@@ -43,6 +43,7 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
         NETWORK,
         DISK,
         PYTHON,
+        ONNX,
         VENUES
     }
 
@@ -53,7 +54,8 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
         for (String group : List.of("data", "state", "classification", "web")) {
             all.add(new Scenario("kill-" + group, Needs.NOTHING, run -> kill(run, group)));
         }
-        all.add(new Scenario("kill-python", Needs.PYTHON, PythonEngine::awaitInUse, Scenario::killPython));
+        all.add(new Scenario("kill-python", Needs.PYTHON, StoredEngine::awaitInUse, Scenario::killPython));
+        all.add(new Scenario("kill-onnx", Needs.ONNX, StoredEngine::awaitInUse, run -> kill(run, "classification")));
         all.add(new Scenario("kill-venue-feed", Needs.VENUES, Scenario::killVenueFeed));
         all.add(new Scenario("kill-random", Needs.NOTHING, run -> killAtRandom(run, new Random(seed))));
         for (String group : List.of("data", "state", "classification")) {
@@ -84,7 +86,7 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
     /** The reason why the scenario cannot run on this machine, empty if it can. */
     Optional<String> impossible(Path folder) {
         return switch (needs) {
-            case NOTHING, VENUES -> Optional.empty();
+            case NOTHING, ONNX, VENUES -> Optional.empty();
             case PYTHON ->
                 Program.run("python3", "-V").code() == 0 ? Optional.empty() : Optional.of("python3 is missing");
             case NETWORK ->
@@ -106,7 +108,8 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
     TestEnvironment environment(Path folder) throws IOException {
         return switch (needs) {
             case NOTHING -> TestEnvironment.PLAIN;
-            case PYTHON -> new PythonEngine(folder);
+            case PYTHON -> new StoredEngine(folder, PythonEngine.write(folder));
+            case ONNX -> new StoredEngine(folder, StoredEngine.writeModel(folder));
             case VENUES -> new ReplayedVenues(folder);
             case NETWORK -> new TwoMachines();
             case DISK -> new SmallDisk(folder.resolve("disk"));

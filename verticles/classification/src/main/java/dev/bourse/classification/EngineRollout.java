@@ -104,6 +104,7 @@ final class EngineRollout {
         }
         server.tick();
         entries.ifPresent(known -> {
+            serve(known);
             known.values().forEach(entry -> probe(entry.current()));
             Set<String> symbols = new HashSet<>();
             known.values().forEach(entry -> symbols.addAll(entry.current().market()));
@@ -130,7 +131,12 @@ final class EngineRollout {
         folder.retain(versions)
                 .compose(deleted -> folder.storeList(found))
                 .onFailure(failure -> LOG.warn("classification: cannot update the folder of payloads", failure));
-        if (!found.isEmpty() && !serving) {
+        serve(found);
+    }
+
+    /** Also for the list from the folder, since the one from Redis may be equal or may not come. */
+    private void serve(Map<String, RegistryEntry> known) {
+        if (!known.isEmpty() && !serving) {
             serving = true;
             node.ownership()
                     .register("engines", server)

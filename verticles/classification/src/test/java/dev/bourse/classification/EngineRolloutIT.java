@@ -29,10 +29,8 @@ class EngineRolloutIT {
     @TempDir
     Path folder;
 
-    private final TestNode testNode = TestNode.alone();
-    private final Node node = testNode.node();
-    private final ClassificationGroup group =
-            new ClassificationGroup(() -> EngineLoader.of(List.of(new RangeEngine.Factory(), new LimitEngine())));
+    private TestNode testNode;
+    private ClassificationGroup group;
     private TestRegistry registry;
     private Instrument acme;
     private StateStage stage;
@@ -42,6 +40,13 @@ class EngineRolloutIT {
     @BeforeEach
     void start() {
         registry = new TestRegistry(folder);
+        startProcess();
+    }
+
+    private void startProcess() {
+        testNode = TestNode.alone();
+        Node node = testNode.node();
+        group = new ClassificationGroup(() -> EngineLoader.of(List.of(new RangeEngine.Factory(), new LimitEngine())));
         await(group.deploy(
                 node,
                 Settings.of(Map.of(
@@ -92,6 +97,18 @@ class EngineRolloutIT {
 
         registry.put(LimitEngine.ID, "no price");
         Eventually.equal(true, () -> registry.report(LimitEngine.ID).contains("refused: "));
+
+        assertThat(sendUntil("limit", "100", 95)).isEqualTo("BELOW");
+    }
+
+    @Test
+    void aRestartedProcessRunsTheEnginesThatItKnewBefore() throws Exception {
+        registry.put(LimitEngine.ID, "100");
+        assertThat(sendUntil("limit", "100", 105)).isEqualTo("ABOVE");
+        testNode.close();
+        await(group.stop());
+
+        startProcess();
 
         assertThat(sendUntil("limit", "100", 95)).isEqualTo("BELOW");
     }

@@ -1,0 +1,79 @@
+package dev.bourse.chaos;
+
+import dev.bourse.classification.python.PythonOptions;
+import dev.bourse.classification.registry.EngineCommand;
+import dev.bourse.servers.EmbeddedRedis;
+import dev.bourse.shared.process.FreePorts;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** An engine of the registry for a scenario, in a Redis of its own. */
+final class StoredEngine implements TestEnvironment {
+    static final String ID = "stored";
+
+    private final EmbeddedRedis redis;
+    private final Path folder;
+    private final Path payload;
+
+    /** Starts Redis and stores the engine as a user does. */
+    StoredEngine(Path folder, Path payload) throws IOException {
+        this.payload = payload;
+        this.folder = folder;
+        this.redis = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp()).start();
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream text = new PrintStream(output, true, StandardCharsets.UTF_8);
+        if (EngineCommand.run(
+                        List.of("put", ID, payload.toString(), "--redis.url=" + redis.url()), Map.of(), text, text)
+                != 0) {
+            redis.close();
+            throw new IOException(output.toString(StandardCharsets.UTF_8));
+        }
+    }
+
+    /**
+     * The model in ONNX multiplies {@code last} and {@code mean_20} by a matrix. Its class says which one is higher.
+     */
+    static Path writeModel(Path folder) throws IOException {
+        try (InputStream model = Objects.requireNonNull(StoredEngine.class.getResourceAsStream("/trend.onnx"))) {
+            return Files.write(folder.resolve(ID + ".onnx"), model.readAllBytes());
+        }
+    }
+
+    /** The name of the signals that are in order. Those of the registry's engines come later than the others. */
+    static String stream(String symbol, String engine) {
+        return engine.equals(ID) ? symbol + " in the stored engine" : symbol;
+    }
+
+    /** Waits until all partitions use the engine, so that it gets the first tick. */
+    static void awaitInUse(ScenarioRun run) {
+        run.awaitOrThrow(
+                () -> run.processes().metric("bourse_classification_registry_changes_total") >= ScenarioRun.PARTITIONS);
+    }
+
+    @Override
+    public List<String> classificationSettings() {
+        return List.of(
+                "--redis.url=" + redis.url(),
+                "--" + PythonOptions.ALLOWED + "=true",
+                "--classification.payload-folder=" + folder.resolve("engines"));
+    }
+
+    @Override
+    public Optional<ExpectedResult> ownResult(Path file) throws IOException {
+        return Optional.of(ExpectedResult.of(file, folder.resolve("answer"), Optional.of(payload)));
+    }
+
+    @Override
+    public void close() {
+        redis.close();
+    }
+}
