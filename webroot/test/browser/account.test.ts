@@ -99,6 +99,7 @@ describe('the panels of the account', () => {
     await expect(page.getByRole('dialog')).toBeHidden();
     await expect(panel('transfers').locator('tbody tr').first()).toContainText(/5,000,000.00.*requested/);
     await expect(page.getByTestId('equity')).toHaveText('99,985.00 USD');
+    await expect(page.getByTestId('day-result')).toHaveText(/^[-−]15.00$/);
     expect(await csvOf(panel('positions'))).toContain(`${stock.symbol},25,102.00,101.00,2525.00,-25.00,10.00,`);
     expect(await violations(page, 'main')).toEqual([]);
 

@@ -45,6 +45,32 @@ describe('the presets', () => {
     await page.setViewportSize({ ...WIDE, width: 768 });
     await expectFitting(page, 'Watch');
   });
+
+  it('include the console, which Tab and Enter reach', async () => {
+    const { page } = await open({ path: '?panels=', user: await operator() });
+    const tabTo = (label: string, key = 'Tab'): Promise<void> =>
+      expect
+        .poll(
+          async () => {
+            await page.keyboard.press(key);
+            return page.evaluate(() => document.activeElement?.ariaLabel ?? document.activeElement?.textContent.trim());
+          },
+          { intervals: [0] },
+        )
+        .toContain(label);
+    await tabTo('Add a panel');
+    await page.keyboard.press('Enter');
+    await tabTo('Queues', 'ArrowUp');
+    await page.keyboard.press('Enter');
+    await expect(panel(page, 'queues')).toBeVisible();
+
+    await page.goto(new URL('?layout=operate', page.url()).href);
+    await expect(panel(page, 'cluster')).toBeVisible();
+    for (const width of [2560, 1440, 768]) {
+      await page.setViewportSize({ ...WIDE, width });
+      await expectFitting(page, `Operate at ${width}`);
+    }
+  });
 });
 
 async function expectFitting(page: Page, layout: string): Promise<void> {

@@ -18,12 +18,14 @@ describe('the heat map and the chart beside it', () => {
         })
         .toContain(text);
     await expect(heatmap).toHaveAttribute('data-status', 'empty');
+    await page.evaluate(noteBubbles);
     await expect(chart).toContainText(`No candles of ${stock.symbol} yet`);
 
     await stock.trade('100.00', 1);
     await stock.offer('100.01', 777);
     await bothAre('ready');
     await read('ArrowUp', '777 at 100.01');
+    await expect(page.locator('body')).toHaveAttribute('data-bubbles');
     await expect(page.getByTestId('legend')).toContainText('C 100.00');
     expect(await violations(page, '[data-panel=heatmap]')).toEqual([]);
 
@@ -39,3 +41,15 @@ describe('the heat map and the chart beside it', () => {
     await read('ArrowDown', '55 at 99.99');
   });
 });
+
+/** Runs in the page. Marks the body when the round picture of a trade is drawn inside a canvas. */
+function noteBubbles(): void {
+  const { drawImage } = CanvasRenderingContext2D.prototype;
+  CanvasRenderingContext2D.prototype.drawImage = function (this: CanvasRenderingContext2D, ...values: unknown[]): void {
+    const [, x, y, width, height] = values as number[];
+    if (values.length === 5 && width === height && x > 0 && x < this.canvas.width && y > 0 && y < this.canvas.height) {
+      document.body.dataset['bubbles'] = '';
+    }
+    Reflect.apply(drawImage, this, values);
+  };
+}

@@ -2,7 +2,7 @@ import { describe, it } from 'node:test';
 import { expect, newStock, open, operator, violations } from './harness/index.ts';
 
 describe('signals', () => {
-  it('stay under the pointer, are explained, and are marked on the chart by engine', async () => {
+  it('stay under the pointer and the focus, are explained, and are marked on the chart by engine', async () => {
     const stock = await newStock();
     await stock.trade('100.10', 7);
     const { api } = await operator();
@@ -19,7 +19,12 @@ describe('signals', () => {
     await expect(page.getByTestId('waiting')).toHaveText('1 new');
     await expect(rows).toHaveText([/Above/]);
 
-    await rows.getByRole('button', { name: 'Explain' }).press('Enter');
+    await rows.getByRole('button', { name: 'Explain' }).press('Shift');
+    await page.mouse.move(0, 0);
+    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+    await expect(rows).toHaveText([/Above/]);
+
+    await page.keyboard.press('Enter');
     await expect(page.getByTestId('verdict')).toHaveText('Equal to the byte');
     await expect(page.getByRole('dialog')).toContainText('7 at 100.10');
     expect(await violations(page, 'dialog')).toEqual([]);

@@ -1,4 +1,5 @@
 import { describe, it } from 'node:test';
+import type { Kill, SystemMap } from '../../../clients/typescript/src/bourse.ts';
 import { expectUsable } from './forms.ts';
 import { expect, newTrader, open, operator } from './harness/index.ts';
 import { operate } from './harness/system.ts';
@@ -16,6 +17,41 @@ describe('the running system', () => {
     const missed = queues.getByRole('row').filter({ has: page.getByTitle('gateway.outputs.missed', { exact: true }) });
     await expect(missed.locator('td, th').nth(1)).toHaveText('0');
     await expectUsable(page, '[data-panel=cluster]');
+  });
+
+  it('asks before a kill, and shows what was lost', async () => {
+    // The only process of this Bourse must not die. The gateway's tests cover the call itself.
+    const failover = { group: 'state', from: 'state-1', to: 'state-2', partitions: 9, time: 1, millis: 800 };
+    const streams = [{ stream: 'ticks', sent: 1_200, received: 1_200, lost: 0 }];
+    const outcome = { state: 'nothing-lost', restartMillis: 0, streams, increases: [], failovers: [failover] } as const;
+    const kills: Kill[] = [];
+    const { page } = await open({ path: '?panel=cluster', user: await operator() });
+    await page.route('**/v1/system', async (route) => {
+      const json: SystemMap = await (await route.fetch()).json();
+      await route.fulfill({
+        json: { ...json, processes: json.processes.map((each) => ({ ...each, killable: true })) },
+      });
+    });
+    await page.route('**/v1/system/kills', (route) => {
+      if (route.request().method() === 'POST') {
+        kills.push({ number: 1, time: 1, user: 'operator', outcome, ...route.request().postDataJSON() });
+      }
+      return route.fulfill({ json: { kills } });
+    });
+
+    await page
+      .getByRole('button', { name: /^Kill ./ })
+      .first()
+      .press('Enter');
+    await expect(page.getByRole('dialog')).toContainText('as in a crash');
+    expect(kills).toEqual([]);
+    await page.getByRole('dialog').getByRole('button', { name: 'Kill' }).press('Enter');
+
+    await expect(page.getByRole('group', { name: 'Kills' })).toContainText(
+      /Nothing lost.*Ticks\s*1,200\s*1,200\s*0\s.*9 partitions of state went from state-1 to state-2/s,
+    );
+    await expectUsable(page, '[data-panel=cluster]');
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
   });
 
   it('shows the bursts of a hop, and the traffic around a breach of a new threshold', async (test) => {

@@ -95,7 +95,9 @@ describe('the workspace', () => {
   it('shows one panel on a phone, explains the market, and says once that a symbol is unknown', async () => {
     const messages: string[] = [];
     const { page } = await open({ storage, viewport: NARROW, spoils: true });
-    await expect(page.getByTestId('summary')).toContainText(/Simulated.*Trades\/s\s*\d.*Best.*%.*Worst.*%/s);
+    await expect(page.getByTestId('summary')).toContainText(
+      /Simulated.*Trades\/s\s*\d.*Index\s*[\d,]+\.\d\d.*Best.*%.*Worst.*%/s,
+    );
     await expect(page.locator('[data-panel]')).toHaveCount(1);
     await page.getByRole('tab', { name: 'Details' }).click();
     await expect.poll(() => requestedWindows(page)).toBe(0);

@@ -10,6 +10,10 @@ import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -74,6 +78,42 @@ class BacktestCommandTest {
                     .allSatisfy(file ->
                             assertThat(again.resolve(file.getFileName())).hasSameBinaryContentAs(file));
         }
+    }
+
+    @Test
+    void thePageHasTheChartsAndParquetHasTheTrades() throws Exception {
+        assertThat(result.resolve("report.html"))
+                .content()
+                .contains("S0", "S1")
+                .contains("<svg class='equity'", "<svg class='drawdown'", "<svg class='price'")
+                .containsPattern("class='line' [^>]{200}");
+        try (Connection duck = DriverManager.getConnection("jdbc:duckdb:");
+                Statement query = duck.createStatement();
+                ResultSet count =
+                        query.executeQuery("SELECT count(*) FROM '" + result.resolve("trades.parquet") + "'")) {
+            assertThat(count.next()).isTrue();
+            assertThat(columns(result, "trades", 0)).hasSize(count.getInt(1));
+        }
+    }
+
+    @Test
+    void anEngineReadsAnIndicator() throws IOException {
+        Path file = Files.writeString(folder.resolve("A.csv"), """
+            time,price,size
+            2026-03-02T10:00:00Z,10,1
+            2026-03-02T10:01:00Z,20,1
+            2026-03-02T10:02:00Z,12,1
+            2026-03-02T10:02:30Z,12,1
+            """);
+        Path engine = program("""
+            INPUTS = ["sma_2_1m"]
+            def classify(state):
+                return "UP" if state.last > state.sma_2_1m else "DOWN", state.sma_2_1m
+            """);
+
+        Path out = run(new AnalyseCommand(), file, "--bars 1m --indicators sma:2 --engines " + engine);
+
+        assertThat(columns(out, "signals", 5, 6, 7)).containsExactly("DOWN,15.0000,12");
     }
 
     @Test
