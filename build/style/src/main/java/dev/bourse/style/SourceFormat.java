@@ -14,6 +14,7 @@ import java.util.Optional;
  */
 public final class SourceFormat {
     private static final String RULE = "format";
+    private static final int COLUMNS = 120;
 
     private final Formatter formatter = Formatter.createFormatter(JavaFormatterOptions.builder()
             .style(JavaFormatterOptions.Style.PALANTIR)
@@ -46,7 +47,7 @@ public final class SourceFormat {
         String source = Files.readString(file);
         String formatted;
         try {
-            formatted = formatter.formatSourceAndFixImports(source);
+            formatted = format(source);
         } catch (FormatterException e) {
             return Optional.of(new Finding(file, 0, RULE, "cannot be read as Java: " + e.getMessage()));
         }
@@ -59,6 +60,14 @@ public final class SourceFormat {
         }
         int line = firstDifferentLine(source, formatted);
         return Optional.of(new Finding(file, line, RULE, "is not formatted, run './bourse format'"));
+    }
+
+    /** The whole formatter parses a file again to wrap its strings, which only text blocks and long lines need. */
+    private String format(String source) throws FormatterException {
+        boolean isDone = !source.contains("\"\"\"")
+                && source.lines().allMatch(line -> line.length() <= COLUMNS)
+                && formatter.formatSource(formatter.fixImports(source)).equals(source);
+        return isDone ? source : formatter.formatSourceAndFixImports(source);
     }
 
     private static int firstDifferentLine(String left, String right) {

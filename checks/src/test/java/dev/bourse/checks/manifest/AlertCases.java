@@ -1,6 +1,7 @@
 package dev.bourse.checks.manifest;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,7 @@ final class AlertCases {
     private static final String EVALUATION_TIME = "90m";
 
     private final List<String> alerts = new ArrayList<>();
-    private final List<Map<String, Object>> tests = new ArrayList<>();
+    private final Map<String, List<Map<String, Object>>> tests = new HashMap<>();
 
     AlertCases(List<String> lines) {
         String alert = "";
@@ -44,9 +45,15 @@ final class AlertCases {
         return alerts;
     }
 
-    /** A file for {@code promtool test rules}. */
-    Map<String, Object> file(String rules) {
-        return Map.of("rule_files", List.of(rules), "evaluation_interval", "1m", "tests", tests);
+    /** A file for {@code promtool test rules} with the cases of one alert. */
+    Map<String, Object> file(String alert, String rules) {
+        return Map.of(
+                "rule_files",
+                List.of(rules),
+                "evaluation_interval",
+                "1m",
+                "tests",
+                tests.getOrDefault(alert, List.of()));
     }
 
     private void add(String alert, Map<String, Object> labels, List<Map<String, Object>> series, boolean fires) {
@@ -55,7 +62,8 @@ final class AlertCases {
         }
         Map<String, Object> expected = new LinkedHashMap<>(Map.of("eval_time", EVALUATION_TIME, "alertname", alert));
         expected.put("exp_alerts", fires ? List.of(Map.of("exp_labels", labels)) : List.of());
-        tests.add(Map.of("interval", "1m", "input_series", series, "alert_rule_test", List.of(expected)));
+        tests.computeIfAbsent(alert, first -> new ArrayList<>())
+                .add(Map.of("interval", "1m", "input_series", series, "alert_rule_test", List.of(expected)));
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.bourse.checks.document.Metric;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,17 +61,19 @@ class AlertsTest {
                         .toList());
         Path whole = write(folder.resolve("whole.yaml"), Map.of("groups", groups()));
         assertThat(Promtool.run("check", "rules", whole.toString())).isEmpty();
-        // Without the annotations, which are not tested here.
-        List<Map<String, Object>> bare = rules().stream()
-                .map(rule -> {
-                    Map<String, Object> copy = new LinkedHashMap<>(rule);
-                    copy.remove("annotations");
-                    return copy;
-                })
-                .toList();
-        write(folder.resolve("rules.yaml"), Map.of("groups", List.of(Map.of("name", "bourse", "rules", bare))));
-        Path tests = write(folder.resolve("tests.yaml"), cases.file("rules.yaml"));
-        assertThat(Promtool.run("test", "rules", tests.toString())).isEmpty();
+        List<String> command = new ArrayList<>(List.of("test", "rules"));
+        // promtool evaluates all rules of a file in each case. The annotations are not tested here.
+        for (Map<String, Object> rule : rules()) {
+            String alert = YamlValues.text(rule, "alert");
+            Map<String, Object> bare = new LinkedHashMap<>(rule);
+            bare.remove("annotations");
+            write(
+                    folder.resolve(alert + ".yaml"),
+                    Map.of("groups", List.of(Map.of("name", "bourse", "rules", List.of(bare)))));
+            command.add(write(folder.resolve(alert + "-test.yaml"), cases.file(alert, alert + ".yaml"))
+                    .toString());
+        }
+        assertThat(Promtool.run(command.toArray(String[]::new))).isEmpty();
     }
 
     private static Path write(Path file, Map<String, Object> document) throws IOException {

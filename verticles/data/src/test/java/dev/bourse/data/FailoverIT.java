@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,9 +40,10 @@ final class FailoverIT {
     }
 
     private static void assertComplete(LogReader log) {
-        Eventually.equal(ROWS, log::count);
+        Eventually.equalSlowly(ROWS, log::count);
+        Map<String, List<Tick>> ticks = log.ticks().stream().collect(Collectors.groupingBy(Tick::symbol));
         for (int symbol = 0; symbol < SYMBOLS; symbol++) {
-            assertThat(log.of("S" + symbol)).containsExactlyElementsOf(expected(symbol));
+            assertThat(ticks.get("S" + symbol)).isEqualTo(expected(symbol));
         }
         log.assertOrdered();
     }

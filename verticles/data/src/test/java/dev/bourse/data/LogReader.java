@@ -2,6 +2,7 @@ package dev.bourse.data;
 
 import static dev.bourse.shared.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.bourse.data.TickCollector.Tick;
 import dev.bourse.shared.cluster.Node;
@@ -13,6 +14,7 @@ import dev.bourse.shared.message.TickBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Reads the tick logs of all partitions, in a process that does not write them. */
@@ -32,7 +34,7 @@ final class LogReader {
             slice = await(log.read(partition, batches.size()));
             for (LogEntry entry : slice.entries()) {
                 batches.add((TickBatch) BatchCodec.decode(ByteBuffer.wrap(entry.batch())));
-                assertThat(entry.sequence()).isEqualTo(batches.size());
+                assertEquals(batches.size(), entry.sequence());
             }
         } while (!slice.entries().isEmpty());
         return batches;
@@ -57,7 +59,9 @@ final class LogReader {
     }
 
     int count() {
-        return ticks().size();
+        return IntStream.range(0, node.partitions().count())
+                .flatMap(partition -> batches(partition).stream().mapToInt(TickBatch::size))
+                .sum();
     }
 
     /** The ticks of one instrument, in the order of the log. */

@@ -124,7 +124,7 @@ final class VendorFailoverIT {
     }
 
     private static void assertComplete(LogReader log) {
-        Eventually.equal(TICKS, log::count);
+        Eventually.equalSlowly(TICKS, log::count);
         List<Tick> all = log.ticks();
         for (int symbol = 0; symbol < SYMBOLS; symbol++) {
             String name = "S" + symbol;

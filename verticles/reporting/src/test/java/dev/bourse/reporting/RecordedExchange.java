@@ -41,10 +41,9 @@ public final class RecordedExchange implements FollowedOutputs.Source {
     public synchronized RecordedExchange trade(int commands) {
         for (int left = commands; left > 0; left--) {
             int length = options.add(session.next(), random);
-            long before = outputs.size();
+            int before = outputs.size();
             apply(session.buffer(), length, START + pausedMicros + core.commandNumber() * MICROS_BETWEEN_COMMANDS);
-            outputs.stream()
-                    .skip(before)
+            outputs.subList(before, outputs.size())
                     .forEach(output -> session.onOutput(new UnsafeBuffer(output), 0, output.length));
         }
         return this;

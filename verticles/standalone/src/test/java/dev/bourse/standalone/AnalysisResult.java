@@ -52,16 +52,18 @@ record AnalysisResult(
     }
 
     private static Map<String, Map<String, String>> lastStates(Path directory) throws IOException {
-        String[] header =
-                Files.readAllLines(directory.resolve("states.csv")).getFirst().split(",", -1);
+        List<String> lines = Files.readAllLines(directory.resolve("states.csv"));
+        String[] header = lines.getFirst().split(",", -1);
         Map<String, Map<String, String>> last = new TreeMap<>();
-        for (String row : rows(directory, "states.csv")) {
-            String[] columns = row.split(",", -1);
-            Map<String, String> state = new TreeMap<>();
-            for (int i = 0; i < header.length; i++) {
-                state.put(header[i], columns[i]);
-            }
-            last.put(columns[0], state);
+        for (String row : lines.subList(1, lines.size()).reversed()) {
+            last.computeIfAbsent(row.substring(0, row.indexOf(',')), symbol -> {
+                String[] columns = row.split(",", -1);
+                Map<String, String> state = new TreeMap<>();
+                for (int i = 0; i < header.length; i++) {
+                    state.put(header[i], columns[i]);
+                }
+                return state;
+            });
         }
         return last;
     }

@@ -67,17 +67,17 @@ class ClusterIT {
     private static void awaitAllResults(FourProcesses processes, AnalysisResult expected, SignalRecorder recorder) {
         Map<String, List<String>> last = new TreeMap<>();
         expected.last().forEach((symbol, state) -> last.put(symbol, lastOf(state)));
-        Eventually.equal(last, () -> {
+        Eventually.equalSlowly(last, () -> {
             Map<String, List<String>> now = new TreeMap<>();
             last.keySet().forEach(symbol -> now.put(symbol, lastOf(processes.rest("/v1/analysis/states/" + symbol))));
             return now;
         });
-        Eventually.equal(true, () -> {
+        Eventually.equalSlowly(true, () -> {
             long before = sentStates(processes);
             long classified = processes.metric("classification", "bourse_classification_states_total");
             return before == classified && sentStates(processes) == classified;
         });
-        Eventually.equal(
+        Eventually.equalSlowly(
                 true,
                 () -> processes.metric("classification", "bourse_classification_signals_total") == recorder.count());
     }

@@ -36,7 +36,7 @@ class RestartIT {
     private record Running(Process process, String page) implements AutoCloseable {
         private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-        JsonObject get(String path) throws IOException, InterruptedException {
+        JsonObject get(String path) {
             HttpRequest request = HttpRequest.newBuilder(URI.create(page + path))
                     .version(HttpClient.Version.HTTP_1_1)
                     .build();
@@ -46,18 +46,19 @@ class RestartIT {
             } catch (IOException closed) {
                 assertThat(process.isAlive()).as("the process has ended").isTrue();
                 return new JsonObject();
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException(interrupted);
             }
         }
 
         /** Waits until the analysis has every trade of the exchange, which does not trade any more. */
-        Map<String, JsonObject> finalAnswers() throws IOException, InterruptedException {
-            while (symbols().size() < STOCKS || !hasAllTrades()) {
-                Thread.onSpinWait();
-            }
+        Map<String, JsonObject> finalAnswers() {
+            Eventually.equalSlowly(true, () -> symbols().size() >= STOCKS && hasAllTrades());
             return answers();
         }
 
-        private boolean hasAllTrades() throws IOException, InterruptedException {
+        private boolean hasAllTrades() {
             for (String symbol : symbols()) {
                 String exchange = volumes("/v1/marketdata/candles?resolution=86400&symbol=" + symbol);
                 if (exchange.isEmpty()
@@ -68,14 +69,14 @@ class RestartIT {
             return true;
         }
 
-        private String volumes(String path) throws IOException, InterruptedException {
+        private String volumes(String path) {
             return get(path).getJsonArray("candles", new JsonArray()).stream()
                     .map(candle -> ((JsonObject) candle).getString("volume"))
                     .collect(Collectors.joining(" "));
         }
 
         /** What the page shows of each stock: its candles, its signals, and its state. */
-        Map<String, JsonObject> answers() throws IOException, InterruptedException {
+        Map<String, JsonObject> answers() {
             Map<String, JsonObject> answers = new TreeMap<>();
             for (String symbol : symbols()) {
                 JsonObject state = get("/v1/analysis/states/" + symbol);
@@ -88,34 +89,45 @@ class RestartIT {
                             get("/v1/analysis/candles/" + symbol + "?resolution=" + resolution)
                                     .getJsonArray("candles"));
                 }
-                answer.put(
-                        "signals",
-                        get("/v1/analysis/signals?limit=1000&symbol=" + symbol).getJsonArray("signals"));
+                answer.put("signals", signals(symbol));
                 answers.put(symbol, answer);
             }
             return answers;
         }
 
-        List<JsonObject> trades(String symbol) throws IOException, InterruptedException {
+        JsonArray signals(String symbol) {
+            return get("/v1/analysis/signals?limit=1000&symbol=" + symbol).getJsonArray("signals", new JsonArray());
+        }
+
+        void awaitSignals() {
+            Eventually.equalSlowly(
+                    (long) STOCKS,
+                    () -> symbols().stream()
+                            .filter(symbol -> !signals(symbol).isEmpty())
+                            .count());
+        }
+
+        List<JsonObject> trades(String symbol) {
             return get("/v1/marketdata/trades?symbol=" + symbol).getJsonArray("trades", new JsonArray()).stream()
                     .map(JsonObject.class::cast)
                     .toList();
         }
 
         /** Waits for trades that are older than the newest one. */
-        List<JsonObject> pastTrades(String symbol) throws IOException, InterruptedException {
-            List<JsonObject> past = List.of();
-            while (past.isEmpty()) {
-                List<JsonObject> all = trades(symbol);
-                past = all.stream()
-                        .filter(trade -> trade.getLong("time") < all.getLast().getLong("time"))
-                        .toList();
-            }
-            return past;
+        List<JsonObject> awaitPastTrades(String symbol) {
+            Eventually.equal(false, () -> pastTrades(symbol).isEmpty());
+            return pastTrades(symbol);
+        }
+
+        private List<JsonObject> pastTrades(String symbol) {
+            List<JsonObject> all = trades(symbol);
+            return all.stream()
+                    .filter(trade -> trade.getLong("time") < all.getLast().getLong("time"))
+                    .toList();
         }
 
         /** The stocks. The index changes with the time. */
-        private List<String> symbols() throws IOException, InterruptedException {
+        private List<String> symbols() {
             return get("/v1/analysis/instruments").getJsonArray("instruments", new JsonArray()).stream()
                     .map(row -> ((JsonObject) row).getString("symbol"))
                     .filter(symbol -> !symbol.startsWith("^"))
@@ -143,15 +155,10 @@ class RestartIT {
         String stock;
         List<JsonObject> past;
         try (Running trading = start(100)) {
+            trading.awaitSignals();
             first = trading.answers();
-            while (first.size() < STOCKS
-                    || first.values().stream()
-                            .anyMatch(answer -> answer.getJsonArray("signals", new JsonArray())
-                                    .isEmpty())) {
-                first = trading.answers();
-            }
             stock = first.keySet().iterator().next();
-            past = trading.pastTrades(stock);
+            past = trading.awaitPastTrades(stock);
             trading.stop();
         }
         Map<String, JsonObject> stopped;
@@ -179,22 +186,17 @@ class RestartIT {
         StandaloneProcess started =
                 StandaloneProcess.restore(folder, archive, past.getLast().getLong("time"));
         try (Running restored = new Running(started.process(), started.page())) {
-            List<JsonObject> trades = restored.trades(stock);
-            while (trades.isEmpty()
-                    || trades.getLast().getLong("sequence") < past.getLast().getLong("sequence")) {
-                trades = restored.trades(stock);
-            }
-            assertThat(trades).endsWith(past.toArray(JsonObject[]::new));
+            long last = past.getLast().getLong("sequence");
+            Eventually.equalSlowly(
+                    true, () -> restored.trades(stock).stream().anyMatch(trade -> trade.getLong("sequence") >= last));
+            assertThat(restored.trades(stock)).endsWith(past.toArray(JsonObject[]::new));
             restored.kill();
         }
     }
 
     private Running start(int rate, String... more) throws IOException {
         List<String> settings = new ArrayList<>(List.of(
-                "--participants.stocks=" + STOCKS,
-                "--participants.rate=" + rate,
-                // The test polls without a pause.
-                "--marketdata.max-requests=1000000"));
+                "--participants.stocks=" + STOCKS, "--participants.rate=" + rate, "--marketdata.max-requests=1000000"));
         settings.addAll(List.of(more));
         StandaloneProcess started = StandaloneProcess.start(folder, exchangePort, settings.toArray(String[]::new));
         return new Running(started.process(), started.page());

@@ -30,7 +30,7 @@ final class EventLog implements MatchListener {
         }
     }
 
-    private long[] values = new long[1024];
+    private long[] values = new long[64];
     private int size;
 
     /** Removes all events. */

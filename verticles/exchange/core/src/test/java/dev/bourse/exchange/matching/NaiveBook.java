@@ -173,7 +173,11 @@ final class NaiveBook {
 
     /** Returns all open orders: buys, sells, waiting buys, waiting sells. */
     Stream<NaiveOrder> orders() {
-        return Stream.of(buys, sells, waitingBuys, waitingSells).flatMap(List::stream);
+        List<NaiveOrder> all = new ArrayList<>(buys);
+        all.addAll(sells);
+        all.addAll(waitingBuys);
+        all.addAll(waitingSells);
+        return all.stream();
     }
 
     /** Matches the order in a copy of the book and returns the copy. */

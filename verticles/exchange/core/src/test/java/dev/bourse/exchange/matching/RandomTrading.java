@@ -246,8 +246,8 @@ final class RandomTrading {
 
     private void compareSide(int command, Side side, List<NaiveOrder> orders) {
         long best = orders.isEmpty() ? OrderBook.NO_PRICE : orders.getFirst().price;
-        compare(command, "best " + side, book.bestPrice(side), best);
-        compare(command, "orders " + side, book.orderCount(side), orders.size());
+        compare(command, side == Side.BUY ? "best bid" : "best offer", book.bestPrice(side), best);
+        compare(command, side == Side.BUY ? "buy orders" : "sell orders", book.orderCount(side), orders.size());
         int levels = book.depth(side, prices, quantities, counts);
         int level = -1;
         long quantity = 0;
@@ -264,9 +264,14 @@ final class RandomTrading {
             count++;
         }
         endOfLevel(command, side, level, quantity, count);
-        compare(command, "levels " + side, levels, level + 1);
-        compare(command, "levels " + side, book.levelCount(side), level + 1);
-        compare(command, "best quantity " + side, book.bestQuantity(side), levels == 0 ? 0L : quantities[0]);
+        String name = side == Side.BUY ? "buy levels" : "sell levels";
+        compare(command, name, levels, level + 1);
+        compare(command, name, book.levelCount(side), level + 1);
+        compare(
+                command,
+                side == Side.BUY ? "best bid quantity" : "best offer quantity",
+                book.bestQuantity(side),
+                levels == 0 ? 0L : quantities[0]);
     }
 
     private void endOfLevel(int command, Side side, int level, long quantity, int count) {
