@@ -11,6 +11,9 @@ const MARKET = [
   '--data.instruments=5000',
   '--data.generator.period=500ms',
   '--data.generator.history=0ms',
+  // The page does not read the cache, and Redis would take a third of a core from the browser.
+  '--cache.flush-interval=1m',
+  '--cache.states=0',
 ];
 const LAYOUTS = ['Watch', 'Order flow', 'Trade'];
 const SETTLE_FOR = 3_000;

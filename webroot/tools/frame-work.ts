@@ -6,7 +6,7 @@ export interface TraceEvent {
   readonly ts: number;
   readonly dur?: number;
   readonly tdur?: number;
-  readonly args?: { readonly name?: string };
+  readonly args?: { readonly name?: string; readonly src_func?: string };
 }
 
 /** Milliseconds of work, and the share of the time that was work. */
@@ -37,18 +37,30 @@ export function mainThreadTasks(events: readonly TraceEvent[]): readonly TraceEv
     });
 }
 
-/** Divides the time into frames of a 60 Hz screen. A task counts in full for the frame in which it starts. */
+/**
+ * Divides the time into frames of a 60 Hz screen. A task counts in full for the frame in which it starts. If the page
+ * renders twice in that time, because the first rendering was late, the second one begins a frame of its own.
+ */
 export function frameWork(tasks: readonly TraceEvent[], clock: 'dur' | 'tdur'): FrameWork {
   const frameOf = (task: TraceEvent): number => Math.floor((task.ts - tasks[0].ts) / FRAME);
-  const frames = new Float64Array(frameOf(tasks[tasks.length - 1]) + 1);
+  const periods = frameOf(tasks[tasks.length - 1]) + 1;
+  const frames = new Array<number>(periods).fill(0);
   let longestTask = 0;
+  let rendered = -1;
   for (const task of tasks) {
     const millis = (task[clock] ?? 0) / 1_000;
-    frames[frameOf(task)] += millis;
+    const frame = frameOf(task);
+    const renders = task.args?.src_func?.endsWith('SendBeginMainFrame') === true;
+    if (renders && rendered === frame) {
+      frames.push(frames[frame]);
+      frames[frame] = 0;
+    }
+    rendered = renders ? frame : rendered;
+    frames[frame] += millis;
     longestTask = Math.max(longestTask, millis);
   }
-  frames.sort();
+  frames.sort((a, b) => a - b);
   const percentile = (share: number): number => frames[Math.ceil(share * frames.length) - 1];
-  const busy = (1_000 * frames.reduce((sum, work) => sum + work)) / (frames.length * FRAME);
+  const busy = (1_000 * frames.reduce((sum, work) => sum + work)) / (periods * FRAME);
   return { p50: percentile(0.5), p99: percentile(0.99), longestTask, busy };
 }

@@ -18,7 +18,7 @@ export function inTurn(work: () => void): () => void {
   };
 }
 
-/** Keeps the next frame free for a library that draws by itself. */
+/** Keeps the next frame free for work that does not wait for its turn. */
 export function reserveTurn(): void {
   turns.reserve();
   planTurn();

@@ -23,11 +23,10 @@ export class Turns {
     this.isReserved = true;
   }
 
-  /** Removes the work of one frame: the oldest, and all that is due. */
+  /** Removes the work of one frame: all that is due, or else the oldest. */
   take(now: number): (() => void)[] {
-    const taken = [...this.deadlines]
-      .filter(([, due], place) => (place === 0 && !this.isReserved) || due <= now)
-      .map(([work]) => work);
+    const due = [...this.deadlines].filter(([, deadline]) => deadline <= now).map(([work]) => work);
+    const taken = due.length > 0 || this.isReserved ? due : [...this.deadlines.keys()].slice(0, 1);
     taken.forEach((work) => this.deadlines.delete(work));
     this.isReserved = false;
     return taken;

@@ -11,6 +11,12 @@ export interface Span {
 /** Rows around the visible ones that are requested and rendered. Fast scrolling therefore shows no gaps. */
 export const MARGIN = 6;
 
+/** Rows that are rendered ahead of a user who scrolls. The list can then wait for a frame of its own. */
+const AHEAD = 18;
+
+/** Up, none or down. */
+export type ScrollWay = -1 | 0 | 1;
+
 /** Returns the rows that are at least partly visible. */
 export function visibleSpan(scrollTop: number, height: number, rowHeight: number, total: number): Span {
   if (height <= 0 || total <= 0) {
@@ -27,12 +33,18 @@ export function widen(span: Span, before: number, after: number, total: number):
   return { first, count: Math.max(0, Math.min(total, span.first + span.count + after) - first) };
 }
 
+/** Returns the rows to render, or with a share below 1 those that must be rendered before long. */
+export function renderedFor(visible: Span, total: number, direction: ScrollWay, share = 1): Span {
+  const rows = (way: ScrollWay): number => Math.ceil(share * (direction === way ? AHEAD : MARGIN));
+  return widen(visible, rows(-1), rows(1), total);
+}
+
 /**
  * Returns the rows to request: the visible ones with a small margin. While the user scrolls (`direction` -1 or 1), it
  * adds two screens ahead. The result has at most 200 rows.
  */
-export function windowFor(visible: Span, total: number, direction: -1 | 0 | 1): Span {
-  const ahead = direction === 0 ? MARGIN : Math.max(MARGIN, visible.count * 2);
+export function windowFor(visible: Span, total: number, direction: ScrollWay): Span {
+  const ahead = direction === 0 ? MARGIN : Math.max(2 * AHEAD, visible.count * 2);
   const wide = widen(visible, direction < 0 ? ahead : MARGIN, direction > 0 ? ahead : MARGIN, total);
   if (wide.count <= MOST_ROWS) {
     return wide;

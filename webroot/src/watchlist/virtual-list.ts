@@ -1,8 +1,8 @@
-import { inTurn, onNextFrame } from '../kit/schedule.ts';
-import { covers, MARGIN, scrollToShow, visibleSpan, widen, type Span } from './geometry.ts';
+import { inTurn, onNextFrame, reserveTurn } from '../kit/schedule.ts';
+import { covers, renderedFor, scrollToShow, visibleSpan, type ScrollWay, type Span } from './geometry.ts';
 
-/** Scrolling renders nothing while this many rows are ready on both sides of the screen. */
-const SPARE_ROWS = 4;
+/** Scrolling renders nothing while this share of the rows around the screen is ready. */
+const SPARE = 2 / 3;
 
 /** A reused row. Its element stays, and its content changes. */
 export interface RowView {
@@ -24,6 +24,7 @@ export class VirtualList {
   rowHeight = 28;
   height = 0;
   scrollTop = 0;
+  direction: ScrollWay = 0;
 
   private total = 0;
   private rows: RowView[] = [];
@@ -89,8 +90,9 @@ export class VirtualList {
     this.scrollTop = Math.max(0, this.viewport.scrollTop);
     this.moved();
     if (!covers(this.span, this.updateVisible())) {
+      reserveTurn();
       this.refreshAtOnce();
-    } else if (!covers(this.span, widen(this.visible, SPARE_ROWS, SPARE_ROWS, this.total))) {
+    } else if (!covers(this.span, renderedFor(this.visible, this.total, this.direction, SPARE))) {
       this.refresh();
     }
   }
@@ -115,7 +117,7 @@ export class VirtualList {
   }
 
   private render(): void {
-    this.span = widen(this.updateVisible(), MARGIN, MARGIN, this.total);
+    this.span = renderedFor(this.updateVisible(), this.total, this.direction);
     this.grow(this.span.count);
     const { first, count } = this.span;
     const pool = this.rows.length;

@@ -8,7 +8,7 @@ import { during, Value } from '../kit/value.ts';
 import { companies, feed, showFeedStatus } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
 import type { ColumnId, Widths } from './columns.ts';
-import { covers, MARGIN, moveCursor, widen, windowFor, type Span } from './geometry.ts';
+import { covers, moveCursor, renderedFor, windowFor, type Span } from './geometry.ts';
 import { Head, type SortOrder } from './head.ts';
 import { Ranking } from './ranking.ts';
 import { MarketRow, type RowContext } from './row.ts';
@@ -37,7 +37,6 @@ class Watchlist implements RowContext {
   private readonly head: Head;
   private readonly list: VirtualList;
   private requested = FIRST_SCREEN;
-  private direction: -1 | 0 | 1 = 0;
   private lastTop = 0;
   private settleTimer: ReturnType<typeof setTimeout> | undefined;
   /** The user pressed Enter in the search, and the answer has not arrived. */
@@ -166,19 +165,19 @@ class Watchlist implements RowContext {
   private moved(): void {
     const top = this.list.scrollTop;
     if (top !== this.lastTop && this.list.height > 0) {
-      this.direction = top > this.lastTop ? 1 : -1;
+      this.list.direction = top > this.lastTop ? 1 : -1;
       this.lastTop = top;
       clearTimeout(this.settleTimer);
       this.settleTimer = setTimeout(() => {
-        this.direction = 0;
+        this.list.direction = 0;
         this.moved();
       }, SETTLED_AFTER);
     }
     const visible = this.list.updateVisible();
     const total = this.ranking?.total ?? 0;
-    const rendered = widen(visible, MARGIN, MARGIN, total);
-    if (total > 0 && visible.count > 0 && (this.direction === 0 || !covers(this.requested, rendered))) {
-      this.requested = windowFor(visible, total, this.direction);
+    const rendered = renderedFor(visible, total, this.list.direction);
+    if (total > 0 && visible.count > 0 && (this.list.direction === 0 || !covers(this.requested, rendered))) {
+      this.requested = windowFor(visible, total, this.list.direction);
       this.ranking?.request(this.requested);
     }
   }

@@ -17,4 +17,11 @@ describe('the work per frame', () => {
 
     assert.deepEqual(frameWork(mainThreadTasks(events), 'dur'), { p50: 1, p99: 9, longestTask: 6, busy: 0.2 });
   });
+
+  it('never adds two renderings', () => {
+    const task = { name: 'RunTask', pid: 1, tid: 1, args: { src_func: 'ScheduledActionSendBeginMainFrame' } };
+    const tasks = [0, 10_000].map((ts) => ({ ...task, ts, dur: 5_000 }));
+
+    assert.equal(frameWork(tasks, 'dur').p99, 5);
+  });
 });

@@ -1,7 +1,15 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { MOST_ROWS } from '../../src/frame/wire.ts';
-import { covers, MARGIN, moveCursor, scrollToShow, visibleSpan, windowFor } from '../../src/watchlist/geometry.ts';
+import {
+  covers,
+  MARGIN,
+  moveCursor,
+  renderedFor,
+  scrollToShow,
+  visibleSpan,
+  windowFor,
+} from '../../src/watchlist/geometry.ts';
 
 const ROW = 28;
 const TOTAL = 5_000;
@@ -81,5 +89,16 @@ describe('the keys', () => {
 
   it('do nothing if they are unknown or the list is empty', () => {
     assert.deepEqual([moveCursor('x', 5, TOTAL, 30), moveCursor('ArrowDown', -1, 0, 30)], [undefined, undefined]);
+  });
+});
+
+describe('the rendered rows', () => {
+  it('reach further in the direction of scrolling, and are all requested', () => {
+    const visible = { first: 100, count: 5 };
+
+    assert.deepEqual(renderedFor(visible, TOTAL, 0), { first: 94, count: 17 });
+    assert.deepEqual(renderedFor(visible, TOTAL, 1), { first: 94, count: 29 });
+    assert.deepEqual(renderedFor(visible, TOTAL, -1, 0.5), { first: 91, count: 17 });
+    assert.ok(covers(windowFor(visible, TOTAL, 1), renderedFor(visible, TOTAL, 1)));
   });
 });

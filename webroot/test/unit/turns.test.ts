@@ -24,7 +24,7 @@ describe('turns of panels', () => {
     const turns = waiting();
     turns.add(tape, 1, true);
 
-    assert.deepEqual(turns.take(16), [chart, tape]);
+    assert.deepEqual([turns.take(16), turns.take(32)], [[tape], [chart]]);
   });
 
   it('leaves a reserved frame free', () => {
