@@ -11,9 +11,13 @@ import dev.bourse.state.StateGroup;
 import dev.bourse.web.WebApplication;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The analysis in four processes, one for each group. The generator of data makes ticks at a fixed rate. */
 final class AnalysisProcesses implements AutoCloseable {
+    /** As in {@code ./bourse run}. With 64, the small batches of one process would take most of a core. */
+    private static final String FEW_PARTITIONS = "--cluster.partitions=8";
+
     private final List<GroupJvm> groups = new ArrayList<>();
     private final String heap;
     private final int port = FreePorts.tcp();
@@ -50,11 +54,16 @@ final class AnalysisProcesses implements AutoCloseable {
     static AnalysisProcesses startForBrowsers(List<String> web, long rate, int instruments) {
         AnalysisProcesses processes = new AnalysisProcesses("1g");
         try {
-            List<String> settings = new ArrayList<>(List.of("--cluster.join=true", "--log.file=logs/bench.log"));
+            List<String> settings =
+                    new ArrayList<>(List.of("--cluster.join=true", "--log.file=logs/bench.log", FEW_PARTITIONS));
             settings.addAll(ticks(rate, instruments));
-            processes.start("state", BeforeWeb.class, settings);
+            processes.start("state", BeforeWeb.class, settings, "-Xms1g");
             // As in k8s/base/web.yaml, web stores no data of the other groups.
-            processes.start("web", WebApplication.class, web, "-Dhz.lite-member.enabled=true");
+            processes.start(
+                    "web",
+                    WebApplication.class,
+                    Stream.concat(web.stream(), Stream.of(FEW_PARTITIONS)).toList(),
+                    "-Dhz.lite-member.enabled=true");
             return processes;
         } catch (IllegalStateException notStarted) {
             processes.close();
