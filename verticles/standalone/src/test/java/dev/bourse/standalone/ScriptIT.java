@@ -57,7 +57,7 @@ class ScriptIT {
         match /no/x      | the file of commands '/no/x' is no file that can be read, check its name
         replay /no/x     | the journal '/no/x' is no file that can be read, check its name
         format --chekc   | format has one option, --check, '--chekc' is none
-        test --covrage   | test has one option, --coverage; '--covrage' is none
+        test --covrage   | test has one option, --coverage, '--covrage' is none
         """)
     void errorsAreReportedInOneLineWithExitCode1(String arguments, String line) throws Exception {
         List<String> command = new java.util.ArrayList<>(List.of(Command.script()));
