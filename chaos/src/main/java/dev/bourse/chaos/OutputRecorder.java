@@ -97,7 +97,9 @@ final class OutputRecorder implements AutoCloseable {
         while (!ended) {
             try (OutputReader reader = new OutputReader(aeron, sources, next, TIMEOUT_MILLIS)) {
                 long end = System.nanoTime() + RESTART_NANOS;
-                while (!ended && (!restarting || System.nanoTime() - end < 0)) {
+                long first = next;
+                // On a busy machine, connecting alone can take the whole time.
+                while (!ended && (!restarting || next == first || System.nanoTime() - end < 0)) {
                     int read = reader.poll(this::onOutput);
                     next = reader.next();
                     state = reader.state();
