@@ -163,7 +163,8 @@ public final class GatewayDatabase {
     /** Stores what waits, and ends. If the database does not answer, the audit entries go to the folder. */
     public Future<Void> stop(Vertx vertx, Folder folder) {
         timers.forEach(vertx::cancelTimer);
-        return flush().compose(tried -> keepUnstored(vertx, folder))
+        return flush().andThen(tried -> tables.stop())
+                .compose(tried -> keepUnstored(vertx, folder))
                 .onFailure(failure -> LOG.error("audit entries that wait for the database are lost", failure));
     }
 

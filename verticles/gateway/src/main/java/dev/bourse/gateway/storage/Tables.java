@@ -25,6 +25,7 @@ final class Tables {
 
     private final Pool pool;
     private boolean available = true;
+    private boolean stopped;
 
     Tables(Pool pool) {
         this.pool = pool;
@@ -33,6 +34,11 @@ final class Tables {
     /** Whether the last call was answered. */
     boolean isAvailable() {
         return available;
+    }
+
+    /** The pool closes next, so calls that are still under way can fail without a warning. */
+    void stop() {
+        stopped = true;
     }
 
     Future<RowSet<Row>> execute(String sql, Tuple values) {
@@ -78,7 +84,7 @@ final class Tables {
                     if (failure instanceof DatabaseException && !Database.isUnavailable(failure)) {
                         return Future.failedFuture(failure);
                     }
-                    if (available) {
+                    if (available && !stopped) {
                         LOG.warn(
                                 "the database does not answer ({}). Users can sign in and trade, but not be changed",
                                 String.valueOf(failure.getMessage()));

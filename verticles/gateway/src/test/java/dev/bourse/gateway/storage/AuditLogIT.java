@@ -3,6 +3,9 @@ package dev.bourse.gateway.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
 import dev.bourse.gateway.TestDatabase;
@@ -15,6 +18,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Shows E15: the audit log cannot be changed, and a changed or missing entry is found. */
 class AuditLogIT {
@@ -39,18 +44,14 @@ class AuditLogIT {
     private final Vertx vertx = Vertx.vertx();
     private final Context context = vertx.getOrCreateContext();
     private String url;
+    private Database connections;
     private GatewayDatabase database;
 
     @BeforeEach
     void open() {
         url = TestDatabase.of(folder);
-        database = new GatewayDatabase(
-                Database.of(vertx, new DatabaseOptions(url, 2)),
-                SECRET,
-                "run",
-                100,
-                Duration.ofDays(3_653),
-                Clock.SYSTEM);
+        connections = Database.of(vertx, new DatabaseOptions(url, 2));
+        database = new GatewayDatabase(connections, SECRET, "run", 100, Duration.ofDays(3_653), Clock.SYSTEM);
     }
 
     @AfterEach
@@ -116,6 +117,23 @@ class AuditLogIT {
 
         assertThat(read()).containsExactly(names.get(0), names.get(1), names.get(2), "?");
         assertThat(check().fault()).isEmpty();
+    }
+
+    @Test
+    void aCallThatTheStopOvertakesIsNoReasonForAWarning() throws IOException {
+        Logger tables = (Logger) LoggerFactory.getLogger(Tables.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        tables.addAppender(log);
+        try (Folder own = Folder.open(folder.resolve("stopped"))) {
+            on(() -> database.stop(vertx, own).compose(stopped -> connections.close()));
+
+            assertThatThrownBy(this::check).matches(Tables::isUnavailable);
+        } finally {
+            tables.detachAppender(log);
+        }
+
+        assertThat(log.list).isEmpty();
     }
 
     private void add(long time, String user) {
