@@ -6,6 +6,7 @@ import dev.bourse.state.snapshot.StateBytesWriter;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /**
  * A ring of rows with up to four numbers. Each column is stored as the distance from a base, in 0, 1, 2, 4 or 8 bytes.
@@ -109,7 +110,7 @@ final class PackedRing {
     /** Adds a row. Each of its numbers must be set before it is read. */
     void append() {
         if (next - first > mask) {
-            layOut(widths, (mask + 1) * 2, 0, 0);
+            grow();
         }
         next++;
     }
@@ -210,7 +211,7 @@ final class PackedRing {
         long moved = base(column) - base;
         setBase(column, base);
         if (width != width(widths, column)) {
-            layOut((widths & ~(0xf << (column * 4))) | (width << (column * 4)), mask + 1, column, moved);
+            layOut((widths & ~(0xf << (column * 4))) | (width << (column * 4)), column, moved);
             return;
         }
         for (int other = first; other != next; other++) {
@@ -233,26 +234,30 @@ final class PackedRing {
         return range == 0 ? 0 : Byte.BYTES;
     }
 
-    /**
-     * Copies the rows into an array with other widths or more rows. Adds {@code moved} to the distances of one column.
-     */
-    private void layOut(int newWidths, int rows, int movedColumn, long moved) {
+    /** Doubles the array. Both halves are copies of it, so each position finds its row under the new mask. */
+    private void grow() {
+        int length = (mask + 1) * stride;
+        bytes = Arrays.copyOf(bytes, 2 * length + Long.BYTES);
+        System.arraycopy(bytes, 0, bytes, length, length);
+        mask = 2 * mask + 1;
+    }
+
+    /** Copies the rows into an array with other widths. Adds {@code moved} to the distances of one column. */
+    private void layOut(int newWidths, int movedColumn, long moved) {
         byte[] former = bytes;
         int formerWidths = widths;
         int formerOffsets = offsets;
         int formerStride = stride;
-        int formerMask = mask;
         widths = newWidths;
-        mask = rows - 1;
         offsets = 0;
         stride = 0;
         for (int column = 0; column < columns; column++) {
             offsets |= stride << (column * Byte.SIZE);
             stride += width(newWidths, column);
         }
-        bytes = new byte[rows * stride + Long.BYTES];
+        bytes = new byte[(mask + 1) * stride + Long.BYTES];
         for (int position = first; position != next; position++) {
-            int row = (position & formerMask) * formerStride;
+            int row = (position & mask) * formerStride;
             for (int column = 0; column < columns; column++) {
                 int from = row + ((formerOffsets >>> (column * Byte.SIZE)) & 0xff);
                 long distance = distance(former, from, width(formerWidths, column));

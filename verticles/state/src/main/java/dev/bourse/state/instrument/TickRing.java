@@ -104,10 +104,14 @@ final class TickRing {
     }
 
     /**
-     * Inserts a late tick at its place. If the ring is full, the oldest tick is dropped. Returns false if the ring is
-     * full and the late tick is older than all others.
+     * Inserts a tick at its place, late or not. If the ring is full, the oldest tick is dropped. Returns false if the
+     * ring is full and the late tick is older than all others.
      */
     boolean insert(long time, long price, long tickSize, int flags) {
+        if (time >= newestTime) {
+            append(time, price, tickSize, flags);
+            return true;
+        }
         int position = ring.next();
         while (position != ring.first() && time(position - 1) > time) {
             position--;
