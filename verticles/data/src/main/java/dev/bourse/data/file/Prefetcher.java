@@ -17,6 +17,7 @@ final class Prefetcher<T> implements AutoCloseable {
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("read-ahead").factory());
     private final ArrayDeque<Future<T>> ahead = new ArrayDeque<>();
+    private final ArrayDeque<T> free = new ArrayDeque<>();
     private final Source<T> source;
     private final Supplier<T> newPart;
     private @Nullable T taken;
@@ -34,12 +35,12 @@ final class Prefetcher<T> implements AutoCloseable {
 
     /** Returns the next part. The previous one is filled again. */
     T next() throws IOException {
-        while (ahead.size() < PARTS) {
-            T part = taken == null ? newPart.get() : taken;
-            ahead.add(thread.submit(() -> {
-                source.fill(part);
-                return part;
-            }));
+        if (taken != null) {
+            free.add(taken);
+        }
+        // Waking the thread costs as much as hundreds of rows, so it gets several parts at once.
+        if (ahead.size() <= PARTS / 2) {
+            order();
         }
         try {
             taken = ahead.remove().get();
@@ -50,6 +51,16 @@ final class Prefetcher<T> implements AutoCloseable {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IOException("reading was interrupted", interrupted);
+        }
+    }
+
+    private void order() {
+        while (ahead.size() < PARTS) {
+            T part = free.isEmpty() ? newPart.get() : free.remove();
+            ahead.add(thread.submit(() -> {
+                source.fill(part);
+                return part;
+            }));
         }
     }
 

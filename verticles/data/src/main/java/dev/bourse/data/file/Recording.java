@@ -172,7 +172,7 @@ public final class Recording implements AutoCloseable {
     }
 
     private static final class Block {
-        private final FileTick[] ticks = new FileTick[2_048];
+        private final FileTick[] ticks = new FileTick[4_096];
         private int size;
 
         void forEach(Consumer<FileTick> receiver) {

@@ -3,7 +3,6 @@ package dev.bourse.data.format;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 
 /** Searches and parses short texts, eight bytes at a time. */
 public final class ByteSearch {
@@ -11,27 +10,39 @@ public final class ByteSearch {
     private static final long EACH_BYTE = 0x0101010101010101L;
     private static final long LOW_BITS = EACH_BYTE * 0x7f;
 
+    /** As a factor, it moves the highest bit of each byte into the highest byte. */
+    private static final long GATHER = 0x0002_0408_1020_4081L;
+
     private ByteSearch() {}
 
     /** The first place of a character of ASCII in {@code bytes[from, to)}, or {@code to} if it is not there. */
     public static int find(byte[] bytes, int from, int to, char wanted) {
         for (int at = from; at < to; at += Long.BYTES) {
-            long marks = marks(bytes, at, to, wanted);
+            long marks = marks(bytes, at, wanted);
             if (marks != 0) {
-                return at + first(marks);
+                return Math.min(to, at + first(marks));
             }
         }
         return to;
     }
 
-    /** A bit for each of the next eight bytes before {@code to} that is the wanted character, which is not 0. */
-    static long marks(byte[] bytes, int at, int to, char wanted) {
-        return zeros(word(bytes, at, to) ^ (EACH_BYTE * wanted));
+    /** One bit for each of the 1 to 64 bytes in {@code bytes[from, to)}, which is set at the wanted character. */
+    static long places(byte[] bytes, int from, int to, char wanted) {
+        long places = 0;
+        for (int at = from; at < to; at += Long.BYTES) {
+            places |= ((marks(bytes, at, wanted) * GATHER) >>> (Long.SIZE - Byte.SIZE)) << (at - from);
+        }
+        return places & (-1L >>> (Long.SIZE - (to - from)));
+    }
+
+    /** A bit for each of the next eight bytes that is the wanted character, which is not 0. */
+    private static long marks(byte[] bytes, int at, char wanted) {
+        return zeros(word(bytes, at) ^ (EACH_BYTE * wanted));
     }
 
     /** A bit for each of the next eight bytes that is below the space. */
     public static long controlMarks(byte[] bytes, int at) {
-        return zeros(word(bytes, at, bytes.length) & ~(EACH_BYTE * 0x1f)) & lowBytes(bytes.length - at);
+        return zeros(word(bytes, at) & ~(EACH_BYTE * 0x1f)) & lowBytes(bytes.length - at);
     }
 
     /** The distance to the first byte with a mark. */
@@ -44,7 +55,7 @@ public final class ByteSearch {
         if (to <= from || to - from > Long.BYTES) {
             return -1;
         }
-        long digits = (word(bytes, from, to) ^ (EACH_BYTE * '0')) << (Long.SIZE - (to - from) * Byte.SIZE);
+        long digits = (word(bytes, from) ^ (EACH_BYTE * '0')) << (Long.SIZE - (to - from) * Byte.SIZE);
         if (((digits | (digits + EACH_BYTE * 6)) & ~(EACH_BYTE * 0x0f)) != 0) {
             return -1;
         }
@@ -57,13 +68,17 @@ public final class ByteSearch {
         return ~(((word & LOW_BITS) + LOW_BITS) | word | LOW_BITS);
     }
 
-    /** The first 1 to 8 bytes of {@code bytes[from, to)}, from the lowest bits on. */
-    private static long word(byte[] bytes, int from, int to) {
-        int start = Math.min(from, bytes.length - Long.BYTES);
-        long word = start < 0
-                ? (long) WORDS.get(Arrays.copyOfRange(bytes, from, from + Long.BYTES), 0)
-                : (long) WORDS.get(bytes, start) >>> ((from - start) * Byte.SIZE);
-        return word & lowBytes(to - from);
+    /** The next eight bytes from the lowest bits on, with zeros after the end of the array. */
+    private static long word(byte[] bytes, int at) {
+        return at <= bytes.length - Long.BYTES ? (long) WORDS.get(bytes, at) : lastWord(bytes, at);
+    }
+
+    private static long lastWord(byte[] bytes, int at) {
+        long word = 0;
+        for (int index = bytes.length - 1; index >= at; index--) {
+            word = (word << Byte.SIZE) | (bytes[index] & 0xff);
+        }
+        return word;
     }
 
     private static long lowBytes(int count) {

@@ -11,11 +11,11 @@ final class Columns {
     void split(byte[] bytes, int from, int to) {
         commas[0] = from - 1;
         int found = 0;
-        for (int at = from; at < to; at += Long.BYTES) {
-            for (long marks = ByteSearch.marks(bytes, at, to, ',');
+        for (int at = from; at < to; at += Long.SIZE) {
+            for (long marks = ByteSearch.places(bytes, at, Math.min(to, at + Long.SIZE), ',');
                     marks != 0 && found < MOST - 1;
                     marks &= marks - 1) {
-                commas[++found] = at + ByteSearch.first(marks);
+                commas[++found] = at + Long.numberOfTrailingZeros(marks);
             }
         }
         commas[++found] = to;
