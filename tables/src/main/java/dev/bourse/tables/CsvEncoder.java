@@ -2,64 +2,73 @@ package dev.bourse.tables;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** Writes batches of values as CSV by RFC 4180, and notes the decimals of each column. For one thread at a time. */
+/** Writes values as CSV by RFC 4180, and notes the decimals of each column. For one thread at a time. */
 final class CsvEncoder implements AutoCloseable {
-    static final byte TEXT = 0;
-    static final byte NUMBER = 1;
-    static final byte PAIR = 2;
-    static final byte END_OF_ROW = 3;
-
-    private static final int LONGEST_NUMBER = 48;
+    private static final int FLUSH_BYTES = 1 << 16;
+    private static final int LONGEST_NUMBER = 56;
+    private static final int KNOWN_TEXTS = 1 << 12;
+    private static final long EIGHT_DIGITS = 100_000_000;
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long[] POWERS =
             LongStream.iterate(1, power -> power * 10).limit(19).toArray();
 
     private final OutputStream out;
     private final int[] mostDecimals;
-    private byte[] buffer = new byte[1 << 16];
+    /** Symbols and names come again and again. Their hash selects a place for the text and for its bytes. */
+    private final String[] knownTexts = new String[KNOWN_TEXTS];
+
+    private final byte[][] knownBytes = new byte[KNOWN_TEXTS][];
+    private byte[] buffer = new byte[2 * FLUSH_BYTES];
     private int at;
     private int column;
     private boolean afterPair;
-
-    /** Values that wait to be written. */
-    static final class Batch {
-        private static final int CAPACITY = 1 << 13;
-
-        private final byte[] kinds = new byte[CAPACITY];
-        private final String[] texts = new String[CAPACITY];
-        private final long[] numbers = new long[CAPACITY];
-        private final byte[] decimals = new byte[CAPACITY];
-        private int size;
-
-        boolean isFull() {
-            return size == CAPACITY;
-        }
-
-        void add(byte kind, String text, long units, int scale) {
-            kinds[size] = kind;
-            texts[size] = text;
-            numbers[size] = units;
-            decimals[size++] = (byte) scale;
-        }
-    }
 
     CsvEncoder(OutputStream out, int columns) {
         this.out = out;
         this.mostDecimals = new int[columns];
     }
 
-    /** Writes a batch, and empties it. */
-    void drain(Batch batch) throws IOException {
-        for (int index = 0; index < batch.size; index++) {
-            encode(batch.kinds[index], batch.texts[index], batch.numbers[index], batch.decimals[index]);
+    /** Appends a column with a text, which can be a number with so many decimals. */
+    void text(String text, int decimals) {
+        reserve(text);
+        nextColumn(decimals);
+        put(text);
+    }
+
+    /** Appends a column with a number. */
+    void number(long units, int decimals) {
+        reserve("");
+        nextColumn(decimals);
+        put(units, decimals);
+    }
+
+    /** Appends {@code name=number} to the list in the current column. */
+    void pair(String name, long units, int decimals) {
+        reserve(name);
+        if (afterPair) {
+            buffer[at++] = ';';
         }
-        out.write(buffer, 0, at);
-        at = 0;
-        batch.size = 0;
+        put(name);
+        buffer[at++] = '=';
+        put(units, decimals);
+        afterPair = true;
+    }
+
+    void endRow() throws IOException {
+        reserve("");
+        buffer[at++] = '\n';
+        column = 0;
+        if (at >= FLUSH_BYTES) {
+            flush();
+        }
     }
 
     /** The most decimals of each column so far. */
@@ -67,89 +76,79 @@ final class CsvEncoder implements AutoCloseable {
         return Arrays.stream(mostDecimals).boxed().toList();
     }
 
-    private void encode(byte kind, String text, long units, int decimals) {
+    /** Makes room for a text and a number. */
+    private void reserve(String text) {
         int end = at + 3 * text.length() + LONGEST_NUMBER;
         if (end > buffer.length) {
             buffer = Arrays.copyOf(buffer, 2 * end);
         }
-        switch (kind) {
-            case TEXT -> {
-                nextColumn(decimals);
-                text(text);
-            }
-            case NUMBER -> {
-                nextColumn(decimals);
-                number(units, decimals);
-            }
-            case PAIR -> {
-                if (afterPair) {
-                    buffer[at++] = ';';
-                }
-                text(text);
-                buffer[at++] = '=';
-                number(units, decimals);
-            }
-            default -> {
-                buffer[at++] = '\n';
-                column = 0;
-            }
-        }
-        afterPair = kind == PAIR;
     }
 
     private void nextColumn(int decimals) {
         mostDecimals[column] = Math.max(mostDecimals[column], decimals);
+        afterPair = false;
         if (column++ > 0) {
             buffer[at++] = ',';
         }
     }
 
-    private void text(String text) {
+    private void put(String text) {
+        int place = text.hashCode() & (KNOWN_TEXTS - 1);
+        if (!text.equals(knownTexts[place])) {
+            knownTexts[place] = text;
+            knownBytes[place] = quoteIfNeeded(text).getBytes(StandardCharsets.UTF_8);
+        }
+        byte[] bytes = knownBytes[place];
+        System.arraycopy(bytes, 0, buffer, at, bytes.length);
+        at += bytes.length;
+    }
+
+    private static String quoteIfNeeded(String text) {
         for (int index = 0; index < text.length(); index++) {
             char character = text.charAt(index);
             if (character < ' ' || character > '~' || character == ',' || character == '"') {
-                byte[] quoted = ('"' + text.replace("\"", "\"\"") + '"').getBytes(StandardCharsets.UTF_8);
-                System.arraycopy(quoted, 0, buffer, at, quoted.length);
-                at += quoted.length;
-                return;
+                return '"' + text.replace("\"", "\"\"") + '"';
             }
-            buffer[at + index] = (byte) character;
         }
-        at += text.length();
+        return text;
     }
 
-    private void number(long units, int decimals) {
+    private void put(long units, int decimals) {
         if (units == TableWriter.ABSENT) {
             return;
         }
         if (units < 0) {
             buffer[at++] = '-';
         }
-        long rest = Math.abs(units);
-        int whole = Math.max(1, length(rest) - decimals);
+        long magnitude = Math.abs(units);
+        long power = POWERS[Math.min(decimals, POWERS.length - 1)];
+        long whole = decimals < POWERS.length ? magnitude / power : 0;
+        digits(whole, length(whole | 1));
         if (decimals > 0) {
-            buffer[at + whole] = '.';
-            rest = digits(rest, at + whole + 1, decimals);
+            buffer[at++] = '.';
+            digits(magnitude - whole * power, decimals);
         }
-        digits(rest, at, whole);
-        at += whole + (decimals > 0 ? decimals + 1 : 0);
     }
 
-    /** Writes the last digits of a number, two at a time. Returns the number without them. */
-    private long digits(long number, int from, int count) {
-        long rest = number;
-        for (int end = from + count; end > from + 1; end -= 2) {
-            long hundredth = rest / 100;
-            int pair = (int) (rest - hundredth * 100);
-            buffer[end - 2] = (byte) ('0' + pair / 10);
-            buffer[end - 1] = (byte) ('0' + pair % 10);
-            rest = hundredth;
+    /** Writes a number with so many digits, which may begin with zeros. Up to seven further bytes are overwritten. */
+    private void digits(long number, int count) {
+        if (count > Long.BYTES) {
+            digits(number / EIGHT_DIGITS, count - Long.BYTES);
         }
-        if (count % 2 == 0) {
-            return rest;
-        }
-        buffer[from] = (byte) ('0' + rest % 10);
-        return rest / 10;
+        int own = Math.min(count, Long.BYTES);
+        WORDS.set(buffer, at, eightDigits(number % EIGHT_DIGITS) >>> (Long.SIZE - own * Byte.SIZE));
+        at += own;
+    }
+
+    /**
+     * The characters of a number below 10^8, from the lowest byte on. Each step halves all groups of digits at once.
+     */
+    private static long eightDigits(long number) {
+        long fours = (number / 10_000) | ((number % 10_000) << 32);
+        long hundreds = ((fours * 10_486) >>> 20) & 0x0000_007f_0000_007fL;
+        long pairs = hundreds | ((fours - hundreds * 100) << 16);
+        long tens = ((pairs * 103) >>> 10) & 0x000f_000f_000f_000fL;
+        return (tens | ((pairs - tens * 10) << 8)) + 0x3030_3030_3030_3030L;
     }
 
     /** The number of digits. A bit is 1233/4096 of a digit. */
@@ -158,8 +157,16 @@ final class CsvEncoder implements AutoCloseable {
         return number >= POWERS[least] ? least + 1 : least;
     }
 
+    private void flush() throws IOException {
+        int length = at;
+        at = 0;
+        out.write(buffer, 0, length);
+    }
+
     @Override
     public void close() throws IOException {
-        out.close();
+        try (out) {
+            flush();
+        }
     }
 }

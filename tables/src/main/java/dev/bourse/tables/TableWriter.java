@@ -3,6 +3,7 @@ package dev.bourse.tables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -11,9 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the rows of a table, one value after the other. The values are collected in batches, and a second thread
- * writes one batch while the next is filled. All formats begin as CSV, because the decimals of a column are known only
- * after the last row. Not thread-safe.
+ * Writes the rows of a table, one value after the other. All formats begin as CSV, because the decimals of a column are
+ * known only after the last row. Not thread-safe.
  *
  * <pre>{@code
  * try (TableWriter table = TableFormat.PARQUET.create(folder, "prices", columns)) {
@@ -25,13 +25,13 @@ public final class TableWriter implements AutoCloseable {
     /** A number that is written as an empty value. */
     public static final long ABSENT = Long.MIN_VALUE;
 
+    private static final int MOST_DECIMALS = 38;
+
     private final Path file;
     private final Path csvFile;
     private final TableFormat format;
     private final List<Column> columns;
     private final CsvEncoder csv;
-    private final BatchRelay<CsvEncoder.Batch> relay;
-    private CsvEncoder.Batch filling = new CsvEncoder.Batch();
     private long rows;
 
     TableWriter(Path file, TableFormat format, List<Column> columns) throws IOException {
@@ -44,14 +44,14 @@ public final class TableWriter implements AutoCloseable {
             Files.delete(csvFile);
         }
         this.csv = new CsvEncoder(Files.newOutputStream(csvFile), columns.size());
-        this.relay = new BatchRelay<>("table-writer", CsvEncoder.Batch::new, this::write);
         columns.forEach(column -> text(column.name()));
-        add(CsvEncoder.END_OF_ROW, "", 0, 0);
+        csv.endRow();
     }
 
     /** Appends a text. */
     public TableWriter text(String text) {
-        return add(CsvEncoder.TEXT, text, 0, 0);
+        csv.text(text, 0);
+        return this;
     }
 
     /** Appends a whole number or a time. */
@@ -61,14 +61,21 @@ public final class TableWriter implements AutoCloseable {
 
     /** Appends a number in units of {@code 10^-decimals}, with 0 to 38 decimals. */
     public TableWriter decimal(long units, int decimals) {
-        return add(CsvEncoder.NUMBER, "", units, decimals);
+        csv.number(units, decimals);
+        return this;
     }
 
     /** Appends a number that may need more than 64 bits, or an empty value for null. */
     public TableWriter decimal(@Nullable BigDecimal value) {
-        return value == null
-                ? integer(ABSENT)
-                : add(CsvEncoder.TEXT, value.toPlainString(), 0, Math.max(0, value.scale()));
+        if (value == null) {
+            return integer(ABSENT);
+        }
+        BigInteger units = value.unscaledValue();
+        if (units.bitLength() < Long.SIZE - 1 && value.scale() >= 0 && value.scale() <= MOST_DECIMALS) {
+            return decimal(units.longValue(), value.scale());
+        }
+        csv.text(value.toPlainString(), Math.max(0, value.scale()));
+        return this;
     }
 
     /**
@@ -77,12 +84,18 @@ public final class TableWriter implements AutoCloseable {
      * @param name without commas, quotes and line breaks
      */
     public TableWriter pair(String name, long units, int decimals) {
-        return add(CsvEncoder.PAIR, name, units, decimals);
+        csv.pair(name, units, decimals);
+        return this;
     }
 
     /** Ends a row that has a value for each column. */
     public void endRow() {
-        add(CsvEncoder.END_OF_ROW, "", 0, 0);
+        try {
+            csv.endRow();
+        } catch (IOException failed) {
+            IOException named = notWritten(failed);
+            throw new UncheckedIOException(named.getMessage(), named);
+        }
         rows++;
     }
 
@@ -91,31 +104,16 @@ public final class TableWriter implements AutoCloseable {
         return rows;
     }
 
-    private TableWriter add(byte kind, String text, long units, int decimals) {
-        if (filling.isFull()) {
-            filling = relay.exchange(filling);
-        }
-        filling.add(kind, text, units, decimals);
-        return this;
-    }
-
-    private void write(CsvEncoder.Batch batch) {
-        try {
-            csv.drain(batch);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(notWritten(failed));
-        }
-    }
-
     private IOException notWritten(Exception cause) {
         return new IOException(file + " cannot be written: " + cause.getMessage(), cause);
     }
 
     @Override
     public void close() throws IOException {
-        try (csv;
-                relay) {
-            relay.finish(filling);
+        try {
+            csv.close();
+        } catch (IOException failed) {
+            throw notWritten(failed);
         }
         if (format != TableFormat.CSV) {
             try {

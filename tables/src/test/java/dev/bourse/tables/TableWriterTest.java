@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +53,33 @@ final class TableWriterTest {
         }
 
         assertThat(Files.readAllLines(folder.resolve("t.csv"))).isEqualTo(expected);
+    }
+
+    @Test
+    void randomNumbersOfAnySizeAndScaleAreWrittenAsTheyPrint() throws IOException {
+        SplittableRandom random = new SplittableRandom(1);
+        List<BigDecimal> numbers = Stream.generate(
+                        () -> BigDecimal.valueOf(random.nextLong() >> random.nextInt(Long.SIZE), random.nextInt(-2, 42))
+                                .multiply(BigDecimal.valueOf(random.nextInt(1, 4))))
+                .limit(40_000)
+                .toList();
+        try (TableWriter table = TableFormat.CSV.create(folder, "t", List.of(Column.decimal("value")))) {
+            numbers.forEach(number -> table.decimal(number).endRow());
+        }
+
+        assertThat(Files.readAllLines(folder.resolve("t.csv")).stream().skip(1).toList())
+                .isEqualTo(numbers.stream().map(BigDecimal::toPlainString).toList());
+    }
+
+    @Test
+    void textsWithTheSameHashAreNotConfused() throws IOException {
+        try (TableWriter table = TableFormat.CSV.create(folder, "t", List.of(Column.text("name")))) {
+            List.of("Aa", "BB", "Aa", "Zürich", "Zürich")
+                    .forEach(text -> table.text(text).endRow());
+        }
+
+        assertThat(Files.readAllLines(folder.resolve("t.csv")))
+                .containsExactly("name", "Aa", "BB", "Aa", "\"Zürich\"", "\"Zürich\"");
     }
 
     @Test

@@ -140,8 +140,8 @@ final class Packages {
         "dev.bourse.chaos.ReplayedVenues",
         // The thread that reads a file, which cannot continue without the instrument.
         "dev.bourse.data.feed.RegistryInstruments",
-        // The main thread of a command, while the previous rows are written.
-        "dev.bourse.tables.BatchRelay",
+        // The main thread of a command, while the previous states are classified.
+        "dev.bourse.standalone.analyse.BatchRelay",
         // The thread that reads files, which is the main thread of a command or one of the feed's own.
         "dev.bourse.data.file.Prefetcher",
         // The main thread of a benchmark.

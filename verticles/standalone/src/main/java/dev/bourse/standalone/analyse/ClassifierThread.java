@@ -7,12 +7,11 @@ import dev.bourse.classification.partition.ClassificationPartition;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.StateLayout;
 import dev.bourse.shared.partition.Partitions;
-import dev.bourse.tables.BatchRelay;
 import java.util.List;
 
 /** Classifies states in their order on a second thread, while the calling thread computes the next ones. */
 final class ClassifierThread implements AutoCloseable {
-    private static final int BATCH_STATES = 1_024;
+    private static final int BATCH_STATES = 4_096;
 
     private final ClassificationPartition classes;
     private final ClassListener listener;

@@ -1,7 +1,9 @@
 package dev.bourse.standalone.analyse;
 
 import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.Scale;
 import dev.bourse.shared.message.StateColumns;
+import dev.bourse.shared.message.StateDecimals;
 import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.StateLayout;
 import dev.bourse.tables.Column;
@@ -10,15 +12,28 @@ import dev.bourse.tables.TableWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the table {@code states}. It has a row for each state with all columns of the record. */
 final class StatesTable implements AutoCloseable {
     private final TableWriter file;
     private final List<StateColumns.Column> columns;
+    /** The place of each column in a record. */
+    private final int[] places;
+
+    private final int volume;
+    /** The decimals of each column with the scale of the last row. Most rows have the same. */
+    private final int[] decimals;
+
+    private @Nullable Scale scale;
 
     StatesTable(Path directory, TableFormat format, StateLayout layout) throws IOException {
         columns = new StateColumns(layout).list();
+        places = columns.stream().mapToInt(StateColumns.Column::index).toArray();
+        volume = Arrays.binarySearch(places, StateField.SESSION_VOLUME.ordinal());
+        decimals = new int[places.length];
         List<Column> header = new ArrayList<>(List.of(Column.text("symbol")));
         for (int i = 0; i < columns.size(); i++) {
             StateColumns.Unit unit = columns.get(i).unit();
@@ -29,14 +44,18 @@ final class StatesTable implements AutoCloseable {
     }
 
     void write(Instrument instrument, long[] record) {
+        long packed = record[StateField.DECIMALS.ordinal()];
+        Scale ofRow = StateDecimals.scale(instrument, packed);
+        if (!ofRow.equals(scale)) {
+            scale = ofRow;
+            Arrays.setAll(decimals, column -> columns.get(column).unit().decimals(instrument, packed));
+        }
         file.text(instrument.symbol());
-        for (StateColumns.Column column : columns) {
-            if (column.unit() == StateColumns.Unit.VOLUME) {
-                file.decimal(column.value(instrument, record));
+        for (int column = 0; column < places.length; column++) {
+            if (column == volume) {
+                file.decimal(columns.get(column).value(instrument, record));
             } else {
-                file.decimal(
-                        record[column.index()],
-                        column.unit().decimals(instrument, record[StateField.DECIMALS.ordinal()]));
+                file.decimal(record[places[column]], decimals[column]);
             }
         }
         file.endRow();

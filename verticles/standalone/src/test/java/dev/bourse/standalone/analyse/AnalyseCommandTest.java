@@ -1,6 +1,7 @@
 package dev.bourse.standalone.analyse;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -111,7 +112,9 @@ class AnalyseCommandTest {
         assertThat(Files.readAllLines(directory.resolve("out/signals.csv")))
                 .contains("1704466802000,WHOLE,2,crossover,1,ABOVE,0.0157,12,last=12;short=10.3077;long=10.1481");
         assertThat(Files.readString(directory.resolve("out/states.csv")))
-                .contains("WHOLE,2,1704466802000,12,5,10,12,10,10,2,11.0000,");
+                .contains(
+                        "WHOLE,2,1704466802000,12,5,10,12,10,10,2,11.0000,",
+                        "ZEROS,1,1704466803000,2.500,1.0,2.500,2.500,2.500,1.0,1,2.5000000,");
     }
 
     @Test
@@ -207,6 +210,28 @@ class AnalyseCommandTest {
         Run run = run(directory.resolve("nowhere.csv").toString());
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).startsWith("bourse: ").contains("nowhere.csv").hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bars.csv", "states.csv", "signals.csv", "trades.csv"})
+    void aFullDiskIsReportedWithTheNameOfTheFile(String name) throws IOException {
+        assumeTrue(Files.exists(Path.of("/dev/full")), "there is no /dev/full");
+        StringBuilder rows = new StringBuilder("time,symbol,price,size\n");
+        for (int row = 0; row < 20_000; row++) {
+            rows.append(1_704_466_800_000L + row * 10_000L).append(",A,");
+            rows.append(100 + row % 50).append(",1\n");
+        }
+        Path file = Files.writeString(directory.resolve("ticks.csv"), rows);
+        Path full = Files.createDirectory(directory.resolve("out")).resolve(name);
+        Files.createSymbolicLink(full, Path.of("/dev/full"));
+
+        Run run = run(file.toString(), "--trades");
+
+        Files.delete(full);
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err())
+                .startsWith("bourse: " + full + " cannot be written")
+                .hasLineCount(1);
     }
 
     private record Run(int code, String out, String err) {}

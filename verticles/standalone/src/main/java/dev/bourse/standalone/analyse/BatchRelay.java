@@ -1,4 +1,4 @@
-package dev.bourse.tables;
+package dev.bourse.standalone.analyse;
 
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -14,8 +14,8 @@ import java.util.function.Supplier;
  * Hands batches to a second thread, which empties them in their order. The one thread that fills them waits if it is
  * too far ahead. After a failure no further batch is emptied, and a later call throws that failure.
  */
-public final class BatchRelay<T> implements AutoCloseable {
-    private static final int MOST_IN_FLIGHT = 8;
+final class BatchRelay<T> implements AutoCloseable {
+    private static final int MOST_IN_FLIGHT = 4;
 
     private final ExecutorService thread;
     private final Supplier<T> newBatch;
@@ -24,7 +24,7 @@ public final class BatchRelay<T> implements AutoCloseable {
     private CompletableFuture<?> last = CompletableFuture.allOf();
 
     /** @param name of the thread */
-    public BatchRelay(String name, Supplier<T> newBatch, Consumer<T> drain) {
+    BatchRelay(String name, Supplier<T> newBatch, Consumer<T> drain) {
         this.thread = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name(name).factory());
         this.newBatch = newBatch;
@@ -32,7 +32,7 @@ public final class BatchRelay<T> implements AutoCloseable {
     }
 
     /** Takes a full batch, and returns an empty one. */
-    public T exchange(T full) {
+    T exchange(T full) {
         submit(full);
         return inFlight.size() > MOST_IN_FLIGHT || inFlight.element().isDone()
                 ? await(inFlight.remove())
@@ -40,7 +40,7 @@ public final class BatchRelay<T> implements AutoCloseable {
     }
 
     /** Takes the last batch, and waits until all are empty. */
-    public void finish(T batch) {
+    void finish(T batch) {
         submit(batch);
         await(last);
     }
