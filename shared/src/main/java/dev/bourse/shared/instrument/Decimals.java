@@ -74,6 +74,7 @@ public final class Decimals {
 
     /**
      * Writes the number with exactly {@code decimals} digits after the point: {@code format(6173763, 2)} is "61737.63".
+     * Negative decimals add zeros.
      */
     public static String format(long value, int decimals) {
         StringBuilder out = new StringBuilder(24);
@@ -87,7 +88,7 @@ public final class Decimals {
             out.append(value);
             return;
         }
-        if (decimals > MAX_POWER) {
+        if (decimals < 0 || decimals > MAX_POWER) {
             out.append(BigDecimal.valueOf(value, decimals).toPlainString());
             return;
         }

@@ -49,7 +49,7 @@ public record Signal(
      *
      * @param name such as {@code last} or {@code maximum}
      * @param value the scaled value
-     * @param decimals the number of decimals
+     * @param decimals the number of decimals, negative for a volume beyond 64 bits
      */
     public record Input(String name, long value, int decimals) {}
 }

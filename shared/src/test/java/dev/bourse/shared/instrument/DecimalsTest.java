@@ -54,6 +54,12 @@ class DecimalsTest {
         assertThatThrownBy(() -> Decimals.parse(text, decimals)).hasMessageContaining("too large");
     }
 
+    @ParameterizedTest
+    @CsvSource({"18, -2, 1800", "-5, -1, -50", "0, -1, 0", "7, 20, 0.00000000000000000007"})
+    void formatsTheScalesOfHugeVolumesAndTinyPrices(long value, int decimals, String text) {
+        assertThat(Decimals.format(value, decimals)).isEqualTo(text);
+    }
+
     @Property
     void agreesWithBigDecimal(@ForAll long value, @ForAll @IntRange(max = 9) int decimals) {
         String formatted = Decimals.format(value, decimals);
