@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.math.BigDecimal;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -13,6 +14,9 @@ import java.util.stream.LongStream;
 /** Writes values as CSV by RFC 4180, and notes the decimals of each column. For one thread at a time. */
 final class CsvEncoder implements AutoCloseable {
     private static final int FLUSH_BYTES = 1 << 16;
+    /** A number with so many decimals fits the room that is reserved for it. */
+    private static final int MOST_DECIMALS = 38;
+
     private static final int LONGEST_NUMBER = 56;
     private static final int KNOWN_TEXTS = 1 << 12;
     private static final long EIGHT_DIGITS = 100_000_000;
@@ -117,6 +121,12 @@ final class CsvEncoder implements AutoCloseable {
         if (units == TableWriter.ABSENT) {
             return;
         }
+        if (decimals < 0 || decimals > MOST_DECIMALS) {
+            String plain = BigDecimal.valueOf(units, decimals).toPlainString();
+            reserve(plain);
+            put(plain);
+            return;
+        }
         if (units < 0) {
             buffer[at++] = '-';
         }
@@ -158,9 +168,8 @@ final class CsvEncoder implements AutoCloseable {
     }
 
     private void flush() throws IOException {
-        int length = at;
+        out.write(buffer, 0, at);
         at = 0;
-        out.write(buffer, 0, length);
     }
 
     @Override

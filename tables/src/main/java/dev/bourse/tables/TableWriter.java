@@ -25,14 +25,13 @@ public final class TableWriter implements AutoCloseable {
     /** A number that is written as an empty value. */
     public static final long ABSENT = Long.MIN_VALUE;
 
-    private static final int MOST_DECIMALS = 38;
-
     private final Path file;
     private final Path csvFile;
     private final TableFormat format;
     private final List<Column> columns;
     private final CsvEncoder csv;
     private long rows;
+    private boolean damaged;
 
     TableWriter(Path file, TableFormat format, List<Column> columns) throws IOException {
         this.file = file;
@@ -59,7 +58,7 @@ public final class TableWriter implements AutoCloseable {
         return decimal(value, 0);
     }
 
-    /** Appends a number in units of {@code 10^-decimals}, with 0 to 38 decimals. */
+    /** Appends a number in units of {@code 10^-decimals}. */
     public TableWriter decimal(long units, int decimals) {
         csv.number(units, decimals);
         return this;
@@ -71,7 +70,7 @@ public final class TableWriter implements AutoCloseable {
             return integer(ABSENT);
         }
         BigInteger units = value.unscaledValue();
-        if (units.bitLength() < Long.SIZE - 1 && value.scale() >= 0 && value.scale() <= MOST_DECIMALS) {
+        if (units.bitLength() < Long.SIZE - 1) {
             return decimal(units.longValue(), value.scale());
         }
         csv.text(value.toPlainString(), Math.max(0, value.scale()));
@@ -93,6 +92,7 @@ public final class TableWriter implements AutoCloseable {
         try {
             csv.endRow();
         } catch (IOException failed) {
+            damaged = true;
             IOException named = notWritten(failed);
             throw new UncheckedIOException(named.getMessage(), named);
         }
@@ -112,15 +112,13 @@ public final class TableWriter implements AutoCloseable {
     public void close() throws IOException {
         try {
             csv.close();
-        } catch (IOException failed) {
-            throw notWritten(failed);
-        }
-        if (format != TableFormat.CSV) {
-            try {
+            if (format != TableFormat.CSV && !damaged) {
                 convert();
-            } catch (SQLException failed) {
-                throw notWritten(failed);
-            } finally {
+            }
+        } catch (IOException | SQLException failed) {
+            throw notWritten(failed);
+        } finally {
+            if (format != TableFormat.CSV) {
                 Files.delete(csvFile);
             }
         }

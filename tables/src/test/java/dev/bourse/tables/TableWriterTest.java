@@ -29,6 +29,7 @@ final class TableWriterTest {
             table.text("")
                     .pair("x", 150, 2)
                     .pair("y", 0, 0)
+                    .pair("z", -5, -2)
                     .decimal(new BigDecimal("1e20"))
                     .endRow();
         }
@@ -38,11 +39,11 @@ final class TableWriterTest {
                         "name,value",
                         "BRK B,-0.00000000000000000005",
                         "\"a,\"\"b\"\"\",",
-                        "x=1.50;y=0,100000000000000000000");
+                        "x=1.50;y=0;z=-500,100000000000000000000");
     }
 
     @Test
-    void numbersOfEachLengthKeepTheirOrderOverManyBatches() throws IOException {
+    void numbersOfEachLengthKeepTheirOrderOverManyBuffers() throws IOException {
         List<String> expected = new ArrayList<>(List.of("name,value"));
         try (TableWriter table = TableFormat.CSV.create(folder, "t", COLUMNS)) {
             for (int row = 0; row < 40_000; row++) {
@@ -80,6 +81,21 @@ final class TableWriterTest {
 
         assertThat(Files.readAllLines(folder.resolve("t.csv")))
                 .containsExactly("name", "Aa", "BB", "Aa", "\"Zürich\"", "\"Zürich\"");
+    }
+
+    @Test
+    void rowsThatTheDiskHasCutOffDoNotReplaceTheFormerResult() throws IOException {
+        assumeTrue(Files.exists(Path.of("/dev/full")), "there is no /dev/full");
+        Path former = Files.writeString(folder.resolve("t.parquet"), "former");
+        Files.createSymbolicLink(folder.resolve("t.parquet.rows"), Path.of("/dev/full"));
+        TableWriter table = TableFormat.PARQUET.create(folder, "t", COLUMNS);
+
+        assertThatThrownBy(() -> table.text("x".repeat(100_000)).integer(1).endRow())
+                .hasMessageStartingWith(former + " cannot be written");
+        assertThatThrownBy(table::close).hasMessageStartingWith(former + " cannot be written");
+
+        assertThat(former).hasContent("former");
+        assertThat(folder.resolve("t.parquet.rows")).doesNotExist();
     }
 
     @Test
