@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** Writes values as CSV by RFC 4180, and notes the decimals of each column. For one thread at a time. */
+/** Writes values as CSV by RFC 4180, and notes the digits of each column. For one thread at a time. */
 final class CsvEncoder implements AutoCloseable {
     private static final int FLUSH_BYTES = 1 << 16;
     /** A number with so many decimals fits the room that is reserved for it. */
@@ -25,6 +25,7 @@ final class CsvEncoder implements AutoCloseable {
             LongStream.iterate(1, power -> power * 10).limit(19).toArray();
 
     private final OutputStream out;
+    private final int[] mostWholeDigits;
     private final int[] mostDecimals;
     /** Symbols and names come again and again. Their hash selects a place for the text and for its bytes. */
     private final String[] knownTexts = new String[KNOWN_TEXTS];
@@ -37,21 +38,29 @@ final class CsvEncoder implements AutoCloseable {
 
     CsvEncoder(OutputStream out, int columns) {
         this.out = out;
+        this.mostWholeDigits = new int[columns];
         this.mostDecimals = new int[columns];
     }
 
-    /** Appends a column with a text, which can be a number with so many decimals. */
-    void text(String text, int decimals) {
+    /** Appends a column with a text. */
+    void text(String text) {
         reserve(text);
-        nextColumn(decimals);
+        nextColumn(0, 0);
         put(text);
     }
 
     /** Appends a column with a number. */
     void number(long units, int decimals) {
         reserve("");
-        nextColumn(decimals);
+        nextColumn(units == TableWriter.ABSENT ? 0 : length(Math.abs(units)) - decimals, decimals);
         put(units, decimals);
+    }
+
+    /** Appends a column with a number of any size. */
+    void number(BigDecimal value) {
+        reserve("");
+        nextColumn(value.precision() - value.scale(), value.scale());
+        put(value);
     }
 
     /** Appends {@code name=number} to the list in the current column. */
@@ -80,6 +89,11 @@ final class CsvEncoder implements AutoCloseable {
         return Arrays.stream(mostDecimals).boxed().toList();
     }
 
+    /** The digits that a type needs for all numbers of a column so far. */
+    int precision(int index) {
+        return mostWholeDigits[index] + mostDecimals[index];
+    }
+
     /** Makes room for a text and a number. */
     private void reserve(String text) {
         int end = at + 3 * text.length() + LONGEST_NUMBER;
@@ -88,7 +102,8 @@ final class CsvEncoder implements AutoCloseable {
         }
     }
 
-    private void nextColumn(int decimals) {
+    private void nextColumn(int wholeDigits, int decimals) {
+        mostWholeDigits[column] = Math.max(mostWholeDigits[column], wholeDigits);
         mostDecimals[column] = Math.max(mostDecimals[column], decimals);
         afterPair = false;
         if (column++ > 0) {
@@ -117,14 +132,18 @@ final class CsvEncoder implements AutoCloseable {
         return text;
     }
 
+    private void put(BigDecimal value) {
+        String plain = value.toPlainString();
+        reserve(plain);
+        put(plain);
+    }
+
     private void put(long units, int decimals) {
         if (units == TableWriter.ABSENT) {
             return;
         }
         if (decimals < 0 || decimals > MOST_DECIMALS) {
-            String plain = BigDecimal.valueOf(units, decimals).toPlainString();
-            reserve(plain);
-            put(plain);
+            put(BigDecimal.valueOf(units, decimals));
             return;
         }
         if (units < 0) {

@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -31,17 +30,13 @@ public final class TableWriter implements AutoCloseable {
     private final List<Column> columns;
     private final CsvEncoder csv;
     private long rows;
-    private boolean damaged;
+    private boolean closed;
 
     TableWriter(Path file, TableFormat format, List<Column> columns) throws IOException {
         this.file = file;
         this.csvFile = format == TableFormat.CSV ? file : file.resolveSibling(file.getFileName() + ".rows");
         this.format = format;
         this.columns = List.copyOf(columns);
-        if (Files.isRegularFile(csvFile, LinkOption.NOFOLLOW_LINKS)) {
-            // If a file is overwritten in place, ext4 waits for the disk.
-            Files.delete(csvFile);
-        }
         this.csv = new CsvEncoder(Files.newOutputStream(csvFile), columns.size());
         columns.forEach(column -> text(column.name()));
         csv.endRow();
@@ -49,7 +44,7 @@ public final class TableWriter implements AutoCloseable {
 
     /** Appends a text. */
     public TableWriter text(String text) {
-        csv.text(text, 0);
+        csv.text(text);
         return this;
     }
 
@@ -73,7 +68,7 @@ public final class TableWriter implements AutoCloseable {
         if (units.bitLength() < Long.SIZE - 1) {
             return decimal(units.longValue(), value.scale());
         }
-        csv.text(value.toPlainString(), Math.max(0, value.scale()));
+        csv.number(value);
         return this;
     }
 
@@ -92,7 +87,6 @@ public final class TableWriter implements AutoCloseable {
         try {
             csv.endRow();
         } catch (IOException failed) {
-            damaged = true;
             IOException named = notWritten(failed);
             throw new UncheckedIOException(named.getMessage(), named);
         }
@@ -108,11 +102,20 @@ public final class TableWriter implements AutoCloseable {
         return new IOException(file + " cannot be written: " + cause.getMessage(), cause);
     }
 
+    /**
+     * Completes the file. Further calls do nothing.
+     *
+     * @throws IOException if the disk is full, or a column of Parquet or Arrow needs more than 38 digits
+     */
     @Override
     public void close() throws IOException {
+        if (closed) {
+            return;
+        }
+        closed = true;
         try {
             csv.close();
-            if (format != TableFormat.CSV && !damaged) {
+            if (format != TableFormat.CSV) {
                 convert();
             }
         } catch (IOException | SQLException failed) {
@@ -125,6 +128,13 @@ public final class TableWriter implements AutoCloseable {
     }
 
     private void convert() throws IOException, SQLException {
+        for (int index = 0; index < columns.size(); index++) {
+            if (csv.precision(index) > TypedRows.PRECISION && columns.get(index).type() == Column.Type.DECIMAL) {
+                throw new IOException("the column " + columns.get(index).name() + " needs " + csv.precision(index)
+                        + " digits for its largest and its finest value, allowed are " + TypedRows.PRECISION
+                        + ". The format csv has no such limit");
+            }
+        }
         TypedRows typed = new TypedRows(csvFile, columns, csv.decimals());
         if (format == TableFormat.PARQUET) {
             typed.writeParquet(file);

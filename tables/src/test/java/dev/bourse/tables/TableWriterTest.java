@@ -14,6 +14,8 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class TableWriterTest {
     private static final List<Column> COLUMNS = List.of(Column.text("name"), Column.decimal("value"));
@@ -96,6 +98,21 @@ final class TableWriterTest {
 
         assertThat(former).hasContent("former");
         assertThat(folder.resolve("t.parquet.rows")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PARQUET", "ARROW"})
+    void aColumnMayHave38DigitsAndIsNamedIfItNeedsMore(TableFormat format) throws IOException {
+        try (TableWriter table = format.create(folder, "fits", COLUMNS)) {
+            table.text("a").decimal(1, 28).endRow();
+            table.text("b").decimal(-9_999_999_999L, 0).endRow();
+        }
+        TableWriter table = format.create(folder, "t", COLUMNS);
+        table.text("a").decimal(1, 28).endRow();
+        table.text("b").decimal(10_000_000_000L, 0).endRow();
+
+        assertThatThrownBy(table::close).hasMessageContaining("the column value needs 39 digits");
+        assertThat(folder.toFile().list()).containsExactly("fits." + format);
     }
 
     @Test

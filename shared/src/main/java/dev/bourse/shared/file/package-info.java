@@ -1,4 +1,7 @@
-/** Creates files and folders that only their owner can read, such as journals, secrets, shared memory and logs. */
+/**
+ * Creates files and folders that only their owner can read, such as journals, secrets, shared memory and logs. Explains
+ * the failures of files.
+ */
 @NullMarked
 package dev.bourse.shared.file;
 

@@ -7,6 +7,7 @@ import dev.bourse.history.query.QueryException;
 import dev.bourse.history.query.QueryLimits;
 import dev.bourse.history.query.TableRows;
 import dev.bourse.history.storage.HistoryFolder;
+import dev.bourse.shared.file.FileFailures;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -61,7 +62,7 @@ final class SqlCommand {
             command.write(out);
             return 0;
         } catch (QueryException | IOException failure) {
-            err.println("bourse: " + failure.getMessage());
+            err.println("bourse: " + FileFailures.message(failure));
             return 1;
         }
     }

@@ -8,6 +8,7 @@ import dev.bourse.shared.calendar.TradingCalendar;
 import dev.bourse.shared.config.CommandFaults;
 import dev.bourse.shared.config.SettingSources;
 import dev.bourse.shared.config.Settings;
+import dev.bourse.shared.file.FileFailures;
 import dev.bourse.shared.instrument.Universe;
 import dev.bourse.shared.redis.RedisAddress;
 import dev.bourse.shared.redis.RedisLink;
@@ -90,7 +91,7 @@ public final class EngineCommand {
             join(redis.connected(TIMEOUT));
             return new EngineCommand(vertx, new EngineRegistry(vertx, redis), python, out).run(words);
         } catch (IllegalArgumentException | IOException invalid) {
-            err.println("bourse: " + invalid.getMessage());
+            err.println("bourse: " + FileFailures.message(invalid));
             return 1;
         } catch (CompletionException failed) {
             err.println("bourse: "

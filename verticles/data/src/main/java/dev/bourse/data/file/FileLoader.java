@@ -14,6 +14,7 @@ import dev.bourse.data.record.RecordCounters;
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.SymbolCache;
 import dev.bourse.data.record.TickSink;
+import dev.bourse.shared.file.FileFailures;
 import dev.bourse.tables.DuckDb;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,8 +70,7 @@ final class FileLoader implements AutoCloseable {
             overlaps.end(symbol -> symbols.byId(symbol).orElseThrow().symbol());
             return notes;
         } catch (IOException | SQLException | IllegalArgumentException unreadable) {
-            String reason =
-                    String.valueOf(unreadable.getMessage()).lines().findFirst().orElse("");
+            String reason = FileFailures.message(unreadable).lines().findFirst().orElse("");
             throw new IOException(file.name() + ": " + reason, unreadable);
         }
     }

@@ -2,12 +2,12 @@ package dev.bourse.standalone.analyse;
 
 import dev.bourse.data.file.Recording;
 import dev.bourse.data.record.FeedReport;
+import dev.bourse.shared.file.FileFailures;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.tables.TableFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ public final class AnalyseCommand implements Callable<Integer> {
             return run(loaded);
         } catch (IOException | UncheckedIOException | IllegalArgumentException | IllegalStateException invalid) {
             CommandLine line = commandLine();
-            line.getErr().println("bourse: " + invalid.getMessage());
+            line.getErr().println("bourse: " + FileFailures.message(invalid));
             line.getErr().flush();
             return 1;
         }
@@ -90,18 +90,21 @@ public final class AnalyseCommand implements Callable<Integer> {
         input.checkOutput(directory);
         double warmUpSeconds = warmUp(loaded);
         long began = System.nanoTime();
-        try (InputReport report = new InputReport(directory, commandLine().getOut());
+        try (ResultFolder results = new ResultFolder(directory);
+                InputReport report =
+                        new InputReport(results.unfinished(), commandLine().getOut());
                 Recording recording = input.read(options.settings(), report)) {
             double readSeconds = secondsSince(began);
             Analysis.Result result;
-            try (Analysis analysis = analysis(directory, format, loaded, recording)) {
+            try (Analysis analysis = analysis(results.unfinished(), format, loaded, recording)) {
                 result = analysis.run();
             }
             if (trades) {
-                TradesTable.write(recording, directory, format);
+                TradesTable.write(recording, results.unfinished(), format);
             }
             double seconds = secondsSince(began);
             int code = report.conclude(recording.report());
+            results.publish();
             print(recording.report(), result, seconds, readSeconds, warmUpSeconds);
             return code;
         }
@@ -116,15 +119,10 @@ public final class AnalyseCommand implements Callable<Integer> {
         if (sample.isEmpty()) {
             return 0;
         }
-        Path temporary = Files.createTempDirectory("bourse-analyse");
         try (Recording recording = sample.get();
-                Analysis analysis = analysis(temporary, TableFormat.CSV, loaded, recording)) {
+                ResultFolder discarded = new ResultFolder(directory);
+                Analysis analysis = analysis(discarded.unfinished(), TableFormat.CSV, loaded, recording)) {
             analysis.run();
-        } finally {
-            for (String name : List.of("bars.csv", "states.csv", "signals.csv")) {
-                Files.deleteIfExists(temporary.resolve(name));
-            }
-            Files.delete(temporary);
         }
         return secondsSince(began);
     }

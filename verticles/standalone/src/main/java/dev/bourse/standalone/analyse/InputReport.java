@@ -9,7 +9,6 @@ import dev.bourse.tables.TableFormat;
 import dev.bourse.tables.TableWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
@@ -25,11 +24,11 @@ public final class InputReport implements ReadListener, AutoCloseable {
     private final TableWriter rejects;
     private final Map<RecordVerdict, String> examples = new EnumMap<>(RecordVerdict.class);
 
-    /** Creates the folder and the file. */
+    /** Creates the file. */
     public InputReport(Path directory, PrintWriter out) throws IOException {
         this.out = out;
         this.rejects = TableFormat.CSV.create(
-                Files.createDirectories(directory),
+                directory,
                 "rejects",
                 List.of(
                         Column.integer("record"),
@@ -57,11 +56,12 @@ public final class InputReport implements ReadListener, AutoCloseable {
     }
 
     /**
-     * Prints what became of the rows. Returns the exit code, 0 or {@link #ROWS_DROPPED}.
+     * Completes the file, and prints what became of the rows. Returns the exit code, 0 or {@link #ROWS_DROPPED}.
      *
      * @throws IOException if there was neither a tick nor a rejected row
      */
     public int conclude(FeedReport report) throws IOException {
+        rejects.close();
         out.printf(
                 Locale.ROOT,
                 "rows      %,d read, %,d accepted, %,d of other kinds, %,d rejected%n",

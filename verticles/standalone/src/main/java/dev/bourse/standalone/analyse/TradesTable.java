@@ -1,6 +1,7 @@
 package dev.bourse.standalone.analyse;
 
 import dev.bourse.data.file.Recording;
+import dev.bourse.shared.bar.Split;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.Universe;
 import dev.bourse.shared.message.TickFlags;
@@ -80,9 +81,9 @@ final class TradesTable {
                         .findFirst()
                         .ifPresent(pending::remove);
             default -> {
-                // A quote in old shares is not in force after a split.
-                bids.remove(id);
-                asks.remove(id);
+                Split split = new Split(time * 1_000, price, size);
+                bids.computeIfPresent(id, (same, old) -> split.price(old));
+                asks.computeIfPresent(id, (same, old) -> split.price(old));
             }
         }
     }

@@ -6,10 +6,12 @@ import dev.bourse.backtest.BacktestTerms;
 import dev.bourse.backtest.TradingStrategy;
 import dev.bourse.backtest.report.ReportPage;
 import dev.bourse.data.file.Recording;
+import dev.bourse.shared.file.FileFailures;
 import dev.bourse.standalone.analyse.AnalysisOptions;
 import dev.bourse.standalone.analyse.InputFiles;
 import dev.bourse.standalone.analyse.InputReport;
 import dev.bourse.standalone.analyse.NamedEngines;
+import dev.bourse.standalone.analyse.ResultFolder;
 import dev.bourse.tables.TableFormat;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -40,6 +42,7 @@ import picocli.CommandLine.Spec;
         description = "Trades the signals of an engine in recorded files, and writes trades, equity, measures and"
                 + " report.html.")
 public final class BacktestCommand implements Callable<Integer> {
+    private static final String PAGE = "report.html";
     private static final String LINE = "%-20s %s%n";
 
     @Spec
@@ -74,7 +77,7 @@ public final class BacktestCommand implements Callable<Integer> {
         try (NamedEngines engines = NamedEngines.load(List.of(engine), analysis)) {
             return run(engines, line.getOut());
         } catch (IOException | UncheckedIOException | IllegalArgumentException | IllegalStateException failed) {
-            line.getErr().println("bourse: " + failed.getMessage());
+            line.getErr().println("bourse: " + FileFailures.message(failed));
             return 1;
         } catch (ArithmeticException overflow) {
             line.getErr()
@@ -98,13 +101,14 @@ public final class BacktestCommand implements Callable<Integer> {
     private int run(NamedEngines engines, PrintWriter out) throws IOException {
         BacktestTerms terms = trading.terms(analysis.rules().calendar());
         input.checkOutput(directory);
-        try (InputReport report = new InputReport(directory, out);
+        try (ResultFolder results = new ResultFolder(directory);
+                InputReport report = new InputReport(results.unfinished(), out);
                 Recording recording = input.read(analysis.settings(), report)) {
             TradingStrategy strategy = trading.strategy(
                     engines.signalClasses(), recording.universe().size());
             ReportPage page = new ReportPage();
             BacktestResult result;
-            try (BacktestFiles files = new BacktestFiles(directory, formats, page)) {
+            try (BacktestFiles files = new BacktestFiles(results.unfinished(), formats, page)) {
                 result = new SignalReplay(recording, analysis, engines, new Backtest(terms, strategy, files), page)
                         .run();
                 files.write(result);
@@ -122,13 +126,14 @@ public final class BacktestCommand implements Callable<Integer> {
                     described,
                     result,
                     terms.calendar().zone());
-            Path file = Files.writeString(directory.resolve("report.html"), html);
+            Files.writeString(results.unfinished().resolve(PAGE), html);
+            results.publish();
             out.println();
             described.forEach((name, text) -> out.printf(LINE, name, text));
             out.println();
             result.measures().forEach((measure, value) -> out.printf(LINE, measure.label(), measure.format(value)));
             printUntraded(result, out);
-            out.printf("%nThe charts are in %s, and the tables beside it.%n", file);
+            out.printf("%nThe charts are in %s, and the tables beside it.%n", directory.resolve(PAGE));
             return code;
         }
     }

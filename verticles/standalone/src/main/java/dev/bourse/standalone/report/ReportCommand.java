@@ -1,5 +1,6 @@
 package dev.bourse.standalone.report;
 
+import dev.bourse.shared.file.FileFailures;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ public final class ReportCommand {
             out.flush();
             return 0;
         } catch (IOException | IllegalArgumentException failed) {
-            err.println("bourse: " + failed.getMessage());
+            err.println("bourse: " + FileFailures.message(failed));
             return 1;
         }
     }

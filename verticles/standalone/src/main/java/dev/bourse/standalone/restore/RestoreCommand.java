@@ -6,6 +6,7 @@ import dev.bourse.data.feed.ExchangeFeed;
 import dev.bourse.exchange.ExchangeTool;
 import dev.bourse.shared.config.SettingSources;
 import dev.bourse.shared.config.Settings;
+import dev.bourse.shared.file.FileFailures;
 import dev.bourse.shared.file.PrivateFiles;
 import dev.bourse.shared.launch.Application;
 import dev.bourse.shared.time.Clock;
@@ -93,7 +94,7 @@ public final class RestoreCommand {
                     services);
             return -1;
         } catch (IOException unusable) {
-            err.println("bourse: " + unusable.getMessage());
+            err.println("bourse: " + FileFailures.message(unusable));
             return 1;
         }
     }

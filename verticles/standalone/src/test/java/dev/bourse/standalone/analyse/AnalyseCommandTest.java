@@ -1,7 +1,6 @@
 package dev.bourse.standalone.analyse;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -212,26 +211,41 @@ class AnalyseCommandTest {
         assertThat(run.err()).startsWith("bourse: ").contains("nowhere.csv").hasLineCount(1);
     }
 
-    @ParameterizedTest
-    @CsvSource({"bars.csv", "states.csv", "signals.csv", "trades.csv"})
-    void aFullDiskIsReportedWithTheNameOfTheFile(String name) throws IOException {
-        assumeTrue(Files.exists(Path.of("/dev/full")), "there is no /dev/full");
-        StringBuilder rows = new StringBuilder("time,symbol,price,size\n");
-        for (int row = 0; row < 20_000; row++) {
-            rows.append(1_704_466_800_000L + row * 10_000L).append(",A,");
-            rows.append(100 + row % 50).append(",1\n");
-        }
-        Path file = Files.writeString(directory.resolve("ticks.csv"), rows);
-        Path full = Files.createDirectory(directory.resolve("out")).resolve(name);
-        Files.createSymbolicLink(full, Path.of("/dev/full"));
+    @Test
+    void aQuoteStaysInForceOverASplitInNewShares() throws IOException {
+        Path file = Files.writeString(directory.resolve("ticks.csv"), """
+            time,symbol,kind,price,size
+            2025-03-04T15:00:00Z,X,bid,99.98,300
+            2025-03-04T15:00:00Z,X,ask,100.02,200
+            2025-03-04T15:00:02Z,X,split,2,1
+            2025-03-04T15:00:03Z,X,trade,50.01,200
+            """);
+        assertThat(run(file.toString(), "--trades").code()).isZero();
+        assertThat(Files.readAllLines(directory.resolve("out/trades.csv")))
+                .endsWith("1741100403000,X,50.01,200,,49.990000,50.010000,50.000000,0.020000");
+    }
 
-        Run run = run(file.toString(), "--trades");
+    @Test
+    void aFailedRunLeavesTheFormerResultsAndAKilledOneLeavesNoneOfItsOwn() throws IOException {
+        Path file = Files.writeString(directory.resolve("ticks.csv"), CSV + "yesterday,ACME,1,1\n");
+        Path out = directory.resolve("out");
+        Files.writeString(Files.createDirectories(out.resolve(".unfinished")).resolve("trades.csv"), "killed");
+        assertThat(run(file.toString()).code()).isEqualTo(InputReport.ROWS_DROPPED);
 
-        Files.delete(full);
-        assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err())
-                .startsWith("bourse: " + full + " cannot be written")
-                .hasLineCount(1);
+        Run failed = run(Files.writeString(file, "").toString());
+
+        assertThat(failed.code()).isEqualTo(1);
+        assertThat(out.toFile().list())
+                .containsExactlyInAnyOrder("bars.csv", "states.csv", "signals.csv", "rejects.csv");
+        assertThat(out.resolve("rejects.csv")).content().contains("yesterday");
+        assertThat(out.resolve("bars.csv")).content().contains("ACME");
+    }
+
+    @Test
+    void aFolderThatCannotBeCreatedIsReportedWithTheReason() throws IOException {
+        Path file = Files.writeString(directory.resolve("ticks.csv"), CSV);
+        Path out = Files.createSymbolicLink(directory.resolve("out"), directory.resolve("nowhere"));
+        assertThat(run(file.toString()).err()).isEqualToIgnoringNewLines("bourse: " + out + ": File exists");
     }
 
     private record Run(int code, String out, String err) {}
