@@ -191,16 +191,20 @@ public final class WideSum {
      * @param count 1 to 10,000
      */
     public long deviation(WideSum sum, long count, long factor) {
-        double variance = isNarrow() && sum.fitsLong()
-                ? variance(sum.low, count)
-                : value().multiply(BigInteger.valueOf(count))
-                        .subtract(sum.value().pow(2))
-                        .doubleValue();
+        // The square of the sum is never above the first product.
+        boolean productFits = (overflows | high | Math.multiplyHigh(low, 2 * count)) == 0;
+        double variance = productFits ? (double) (low * count - sum.low * sum.low) : wideVariance(sum, count);
         return (long) Math.rint(Math.sqrt(variance) * factor / count);
     }
 
     /** The variance times the square of the count. */
-    private double variance(long sum, long count) {
+    private double wideVariance(WideSum ofValues, long count) {
+        if (!isNarrow() || !ofValues.fitsLong()) {
+            return value().multiply(BigInteger.valueOf(count))
+                    .subtract(ofValues.value().pow(2))
+                    .doubleValue();
+        }
+        long sum = ofValues.low;
         long squareLow = sum * sum;
         long scaledLow = low * count;
         long scaledHigh = high * count + Math.unsignedMultiplyHigh(low, count);

@@ -9,22 +9,21 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * A ring of rows with up to four numbers. Each column is stored as the distance from a base, in 0, 1, 2, 4 or 8 bytes.
- * This saves memory, because the prices and times of a few hundred ticks are close to each other. Every 64-bit number
- * can be stored. Positions count from the first row ever and wrap around as ints do. The array doubles when it is full.
- * A column that a number does not fit gets a new base or width. Used by one thread.
+ * A ring of rows with up to four numbers. A column keeps only the lowest 0 to 8 bytes of its numbers, and a base from
+ * which they count upwards. This saves memory, because the prices and times of a few hundred ticks are close to each
+ * other. Every 64-bit number can be stored. Positions count from the first row ever and wrap around as ints do. The
+ * array doubles when it is full. A column that a number does not fit gets a new base or width. Used by one thread.
  */
 final class PackedRing {
-    private static final VarHandle SHORTS =
-            MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
+    private static final int MOST_COLUMNS = 4;
     private static final int FIRST_ROWS = 4;
 
     private final int columns;
+    /** Numbers are read and written as whole words. The array has room for that after its last row. */
     private byte[] bytes = new byte[Long.BYTES];
-    /** The base of each column. */
+    /** The least number that each column can hold. */
     private long base0;
 
     private long base1;
@@ -93,11 +92,12 @@ final class PackedRing {
     /** Replaces all rows by those that were written. */
     void read(StateBytesReader in) {
         clear(0);
+        long[] row = new long[MOST_COLUMNS];
         for (int left = in.getInt(); left > 0; left--) {
-            append();
             for (int column = 0; column < columns; column++) {
-                set(next - 1, column, in.getLong());
+                row[column] = in.getLong();
             }
+            append(row[0], row[1], row[2], row[3]);
         }
     }
 
@@ -107,27 +107,38 @@ final class PackedRing {
         next = position;
     }
 
-    /** Adds a row. Each of its numbers must be set before it is read. */
-    void append() {
+    /** Adds a row. A number for a column that the ring does not have must be 0. */
+    void append(long value0, long value1, long value2, long value3) {
         if (next - first > mask) {
             grow();
         }
-        next++;
+        if ((excess(value0, 0) | excess(value1, 1) | excess(value2, 2) | excess(value3, 3)) != 0) {
+            makeRoom(0, value0);
+            makeRoom(1, value1);
+            makeRoom(2, value2);
+            makeRoom(3, value3);
+        }
+        // Each word overwrites the surplus bytes of the one before.
+        int row = (next++ & mask) * stride;
+        long following = (long) LONGS.get(bytes, row + stride);
+        LONGS.set(bytes, row, value0);
+        LONGS.set(bytes, row + offset(offsets, 1), value1);
+        LONGS.set(bytes, row + offset(offsets, 2), value2);
+        LONGS.set(bytes, row + offset(offsets, 3), value3);
+        LONGS.set(bytes, row + stride, following);
     }
 
     /** A number of a row that is in the ring. */
     long get(int position, int column) {
-        return base(column) + distance(bytes, at(position, column), width(widths, column));
+        long base = base(column);
+        return base + (((long) LONGS.get(bytes, at(position, column)) - base) & ~upperBits(column));
     }
 
     /** Sets a number of a row that is in the ring. */
     void set(int position, int column, long value) {
-        long distance = value - base(column);
-        if (!fits(distance, width(widths, column))) {
-            makeRoom(position, column, value);
-            distance = value - base(column);
-        }
-        put(at(position, column), width(widths, column), distance);
+        makeRoom(column, value);
+        int at = at(position, column);
+        LONGS.set(bytes, at, ((long) LONGS.get(bytes, at) & upperBits(column)) | (value & ~upperBits(column)));
     }
 
     private long base(int column) {
@@ -149,89 +160,51 @@ final class PackedRing {
     }
 
     private int at(int position, int column) {
-        return (position & mask) * stride + ((offsets >>> (column * Byte.SIZE)) & 0xff);
+        return (position & mask) * stride + offset(offsets, column);
     }
 
-    private static int width(int widths, int column) {
+    private static int offset(int offsets, int column) {
+        return (offsets >>> (column * Byte.SIZE)) & 0xff;
+    }
+
+    private int width(int column) {
         return (widths >>> (column * 4)) & 0xf;
     }
 
-    private static boolean fits(long distance, int width) {
-        return distance == lowBytes(distance, width);
+    /** The bits that a column does not store. Two shifts, since one by 64 bits would do nothing. */
+    private long upperBits(int column) {
+        int half = 4 * width(column);
+        return -1L << half << half;
     }
 
-    /** Reads a whole word, since a branch on the width is slower. The array has room for that after its last row. */
-    private static long distance(byte[] bytes, int at, int width) {
-        return lowBytes((long) LONGS.get(bytes, at), width);
-    }
-
-    /** The signed number in the lowest bytes of a word. */
-    private static long lowBytes(long word, int width) {
-        int unused = Long.SIZE - width * Byte.SIZE;
-        return (word << unused >> unused) & (-width >> 31);
-    }
-
-    private void put(int at, int width, long distance) {
-        switch (width) {
-            case 0 -> {
-                // All numbers of the column are equal to its base.
-            }
-            case 1 -> bytes[at] = (byte) distance;
-            case 2 -> SHORTS.set(bytes, at, (short) distance);
-            case 4 -> INTS.set(bytes, at, (int) distance);
-            default -> LONGS.set(bytes, at, distance);
-        }
+    /** 0 if the column can hold the number. */
+    private long excess(long value, int column) {
+        return (value - base(column)) & upperBits(column);
     }
 
     /**
-     * Gives the column a base and a width that fit {@code value} and all rows except the one at {@code position}. At
-     * least half of the range stays free, three quarters of that on the side of the new value. So this is rare, even if
-     * prices drift and times grow. A column never becomes narrower.
+     * Gives the column a base and a width that fit its numbers and a further one. At least half of the range stays
+     * free, three quarters of that on the side of the new value. So this is rare, even if prices drift and times grow.
+     * A column never becomes narrower.
      */
-    private void makeRoom(int position, int column, long value) {
-        long least = value;
-        long most = value;
-        for (int other = first; other != next; other++) {
-            if (other != position) {
-                long present = get(other, column);
-                least = Math.min(least, present);
-                most = Math.max(most, present);
-            }
-        }
-        int width = Math.max(width(widths, column), needed(most - least));
-        long base = switch (width) {
-            case 0 -> value;
-            case 8 -> 0;
-            default -> {
-                long places = 1L << (width * Byte.SIZE);
-                long free = places - 1 - (most - least);
-                yield least - free / 4 * (value == most ? 1 : 3) + places / 2;
-            }
-        };
-        long moved = base(column) - base;
-        setBase(column, base);
-        if (width != width(widths, column)) {
-            layOut((widths & ~(0xf << (column * 4))) | (width << (column * 4)), column, moved);
+    private void makeRoom(int column, long value) {
+        if (excess(value, column) == 0) {
             return;
         }
-        for (int other = first; other != next; other++) {
-            int at = at(other, column);
-            put(at, width, distance(bytes, at, width) + moved);
+        long least = value;
+        long most = value;
+        for (int position = first; position != next; position++) {
+            long present = get(position, column);
+            least = Math.min(least, present);
+            most = Math.max(most, present);
         }
-    }
-
-    /** The width in bytes of which the range takes at most half. A negative range means 2^63 or more. */
-    private static int needed(long range) {
-        if (range < 0 || range >= 1L << 31) {
-            return Long.BYTES;
+        long range = most - least;
+        int bits = Long.SIZE - Long.numberOfLeadingZeros(range);
+        int needed = range == 0 ? 0 : Math.min(Long.BYTES, bits / Byte.SIZE + 1);
+        if (needed > width(column)) {
+            widen(column, needed - width(column));
         }
-        if (range >= 1 << 15) {
-            return Integer.BYTES;
-        }
-        if (range >= 1 << 7) {
-            return Short.BYTES;
-        }
-        return range == 0 ? 0 : Byte.BYTES;
+        setBase(column, least - ((~upperBits(column) - range) >>> 2) * (value == most ? 1 : 3));
     }
 
     /** Doubles the array. Both halves are copies of it, so each position finds its row under the new mask. */
@@ -242,30 +215,22 @@ final class PackedRing {
         mask = 2 * mask + 1;
     }
 
-    /** Copies the rows into an array with other widths. Adds {@code moved} to the distances of one column. */
-    private void layOut(int newWidths, int movedColumn, long moved) {
-        byte[] former = bytes;
-        int formerWidths = widths;
-        int formerOffsets = offsets;
-        int formerStride = stride;
-        widths = newWidths;
-        offsets = 0;
-        stride = 0;
-        for (int column = 0; column < columns; column++) {
-            offsets |= stride << (column * Byte.SIZE);
-            stride += width(newWidths, column);
+    /** Copies the rows into an array in which a column has further bytes. */
+    private void widen(int column, int further) {
+        int start = offset(offsets, column);
+        int end = start + width(column);
+        byte[] wider = new byte[(mask + 1) * (stride + further) + Long.BYTES];
+        for (int place = 0; place <= mask; place++) {
+            int row = place * (stride + further);
+            System.arraycopy(bytes, place * stride, wider, row, start);
+            LONGS.set(wider, row + start, get(place, column));
+            System.arraycopy(bytes, place * stride + end, wider, row + end + further, stride - end);
         }
-        bytes = new byte[(mask + 1) * stride + Long.BYTES];
-        for (int position = first; position != next; position++) {
-            int row = (position & mask) * formerStride;
-            for (int column = 0; column < columns; column++) {
-                int from = row + ((formerOffsets >>> (column * Byte.SIZE)) & 0xff);
-                long distance = distance(former, from, width(formerWidths, column));
-                put(
-                        at(position, column),
-                        width(newWidths, column),
-                        column == movedColumn ? distance + moved : distance);
-            }
+        bytes = wider;
+        stride += further;
+        widths += further << (column * 4);
+        for (int later = column + 1; later < MOST_COLUMNS; later++) {
+            offsets += further << (later * Byte.SIZE);
         }
     }
 }

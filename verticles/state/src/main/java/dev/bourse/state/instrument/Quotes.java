@@ -61,10 +61,7 @@ final class Quotes {
                 || (recent.size() > 1 && recent.get(recent.first() + 1, TIME) <= time - latenessMillis)) {
             recent.removeFirst();
         }
-        recent.append();
-        recent.set(recent.next() - 1, TIME, time);
-        recent.set(recent.next() - 1, BID, bid);
-        recent.set(recent.next() - 1, ASK, ask);
+        recent.append(time, bid, ask, 0);
         return true;
     }
 

@@ -98,8 +98,11 @@ final class TickRing {
 
     /** Appends the newest tick. If the ring is full, the oldest tick is dropped. */
     void append(long time, long price, long tickSize, int flags) {
-        open();
-        put(ring.next() - 1, time, price, tickSize, flags);
+        if (isFull()) {
+            drop(time(first()), price(first()), flags(first()));
+            ring.removeFirst();
+        }
+        ring.append(flags, time, price, tickSize);
         setNewest(time, price, tickSize, flags);
     }
 
@@ -120,7 +123,7 @@ final class TickRing {
             drop(time, price, flags);
             return false;
         }
-        open();
+        append(time, price, tickSize, flags);
         for (int later = ring.next() - 1; later != position; later--) {
             put(later, time(later - 1), price(later - 1), tickSize(later - 1), flags(later - 1));
         }
@@ -202,14 +205,6 @@ final class TickRing {
         newestPrice = price;
         newestSize = tickSize;
         newestFlags = flags;
-    }
-
-    private void open() {
-        if (isFull()) {
-            drop(time(first()), price(first()), flags(first()));
-            ring.removeFirst();
-        }
-        ring.append();
     }
 
     private void put(int position, long time, long price, long tickSize, int flags) {

@@ -74,6 +74,18 @@ class WideSumTest {
         assertThat(found.subtract(expected).abs()).isLessThanOrEqualTo(allowed);
     }
 
+    @Example
+    void theDeviationOfTwoValuesIsHalfTheirDistanceAtAnyMagnitude() {
+        for (long middle = 1; middle < LARGEST; middle += 1 + middle / 8) {
+            for (long distance : new long[] {1, middle, -2 * middle}) {
+                WideSum squares = new WideSum();
+                squares.addProduct(middle - distance, middle - distance);
+                squares.addProduct(middle + distance, middle + distance);
+                assertThat(squares.deviation(sumOf(2 * middle), 2, 1)).isEqualTo(Math.abs(distance));
+            }
+        }
+    }
+
     @Property
     void divisionOfAProductIsExact(
             @ForAll @LongRange(min = 0, max = LARGEST) long value,
