@@ -69,4 +69,9 @@ public enum StateField {
 
     /** The number of columns before those of the lookbacks. */
     public static final int COUNT = values().length;
+
+    /** Whether this is an average over the session or over a window of minutes. */
+    public boolean isTimeAverage() {
+        return compareTo(SESSION_VWAP) >= 0 && compareTo(AVERAGE_SESSION) <= 0;
+    }
 }

@@ -56,6 +56,8 @@ abstract class ConfiguredEngine<S> implements Engine {
     /** @throws IllegalArgumentException if states with this layout lack values that the engine needs */
     abstract void require(S setting, StateLayout layout);
 
+    abstract boolean readsTimeAverages(S setting);
+
     abstract Rule rule(S setting, Instrument instrument, StateLayout layout);
 
     /** Checks that states with this layout have a lookback. */
@@ -95,6 +97,11 @@ abstract class ConfiguredEngine<S> implements Engine {
     public final void require(StateLayout layout) {
         require(byDefault, layout);
         bySymbol.forEach(setting -> require(setting, layout));
+    }
+
+    @Override
+    public final boolean readsTimeAverages() {
+        return readsTimeAverages(byDefault) || bySymbol.stream().anyMatch(this::readsTimeAverages);
     }
 
     @Override

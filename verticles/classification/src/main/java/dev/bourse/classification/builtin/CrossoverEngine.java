@@ -85,6 +85,11 @@ public final class CrossoverEngine extends ConfiguredEngine<CrossoverEngine.Sett
     }
 
     @Override
+    boolean readsTimeAverages(Setting setting) {
+        return setting.shorter().isTimeAverage() || setting.longer().isTimeAverage();
+    }
+
+    @Override
     Rule rule(Setting setting, Instrument instrument, StateLayout layout) {
         return new CrossoverRule(setting.shorter(), setting.longer(), instrument);
     }

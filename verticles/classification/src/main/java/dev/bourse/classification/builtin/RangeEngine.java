@@ -64,6 +64,11 @@ public final class RangeEngine extends ConfiguredEngine<RangeEngine.Setting> {
     }
 
     @Override
+    boolean readsTimeAverages(Setting setting) {
+        return false;
+    }
+
+    @Override
     Rule rule(Setting setting, Instrument instrument, StateLayout layout) {
         return new RangeRule(
                 layout.column(setting.lookback(), LookbackField.MAXIMUM),

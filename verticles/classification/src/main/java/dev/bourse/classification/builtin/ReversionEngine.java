@@ -67,6 +67,11 @@ public final class ReversionEngine extends ConfiguredEngine<ReversionEngine.Sett
     }
 
     @Override
+    boolean readsTimeAverages(Setting setting) {
+        return false;
+    }
+
+    @Override
     Rule rule(Setting setting, Instrument instrument, StateLayout layout) {
         return new ReversionRule(
                 layout.column(setting.lookback(), LookbackField.MEAN),

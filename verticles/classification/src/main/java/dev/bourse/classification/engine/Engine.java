@@ -1,6 +1,7 @@
 package dev.bourse.classification.engine;
 
 import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.StateLayout;
 import java.util.List;
 
@@ -36,6 +37,14 @@ public interface Engine {
 
     /** @throws IllegalArgumentException if states with this layout lack values that the engine needs */
     void require(StateLayout layout);
+
+    /**
+     * Whether a rule can read a {@linkplain StateField#isTimeAverage time average}. If no engine can, files are
+     * analysed faster, and the engines see no values in these columns.
+     */
+    default boolean readsTimeAverages() {
+        return true;
+    }
 
     /** Creates the rule for an instrument. {@link #require} has accepted the layout before. */
     Rule rule(Instrument instrument, StateLayout layout);

@@ -92,6 +92,12 @@ public final class NamedEngines implements AutoCloseable {
         return possible ? Optional.of(classes) : Optional.empty();
     }
 
+    /** Whether the states for the engines need their time averages. */
+    boolean readTimeAverages() {
+        return direct().map(engines -> engines.stream().anyMatch(Engine::readsTimeAverages))
+                .orElse(true);
+    }
+
     /** The classes of all engines. */
     public List<String> signalClasses() {
         return all.stream().flatMap(engine -> engine.classes().stream()).toList();

@@ -5,6 +5,7 @@ import dev.bourse.data.layout.FileTick;
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.instrument.Universe;
+import dev.bourse.shared.message.StateField;
 import dev.bourse.shared.message.StateLayout;
 import dev.bourse.shared.partition.Partitions;
 import dev.bourse.state.instrument.InstrumentState;
@@ -38,6 +39,7 @@ public final class StateReplay {
     private final @Nullable InstrumentState[] byId;
     private final long[] sequences;
     private final long[] record;
+    private final boolean withTimeAverages;
     private long estimates;
 
     /** Follows a replay. */
@@ -52,7 +54,7 @@ public final class StateReplay {
         void changed(Instrument instrument, long[] record);
     }
 
-    /** @param engines the index is computed if they need it */
+    /** @param engines the index and the time averages are computed if they need them */
     public StateReplay(
             Partitions partitions,
             AnalysisOptions options,
@@ -77,6 +79,8 @@ public final class StateReplay {
         this.byId = new InstrumentState[universe.nextId()];
         this.sequences = new long[universe.nextId()];
         this.record = new long[layout.stride()];
+        this.withTimeAverages = engines.readTimeAverages();
+        Arrays.fill(record, StateField.ABSENT);
     }
 
     /** The recorded instruments and the derived topics. */
@@ -105,19 +109,25 @@ public final class StateReplay {
     private boolean tick(int instrument, long time, long price, long size, int flags) {
         derived.advance(time);
         StatePartition partition = states[partitions.of(instrument)];
-        InstrumentState state = byId[instrument];
-        if (state == null) {
-            partition.add(universe.byId(instrument).orElseThrow());
-            state = partition.find(instrument).orElseThrow();
-            byId[instrument] = state;
-            listener.added(state);
-        }
+        InstrumentState known = byId[instrument];
+        InstrumentState state = known == null ? addState(partition, instrument) : known;
         listener.before(state, time);
         if (partition.apply(EPOCH, instrument, ++sequences[instrument], time, price, size, flags, record)) {
+            if (withTimeAverages) {
+                state.writeTimeAverages(record, 0);
+            }
             listener.changed(state.instrument(), record);
         }
         estimates += partition.lastOutcome() == TickOutcome.ESTIMATED ? 1 : 0;
         return partition.lastOutcome().isApplied() || partition.lastOutcome() == TickOutcome.HELD;
+    }
+
+    private InstrumentState addState(StatePartition partition, int instrument) {
+        partition.add(universe.byId(instrument).orElseThrow());
+        InstrumentState state = partition.find(instrument).orElseThrow();
+        byId[instrument] = state;
+        listener.added(state);
+        return state;
     }
 
     /** The number of cancels after which prices of a bar are an estimate. */

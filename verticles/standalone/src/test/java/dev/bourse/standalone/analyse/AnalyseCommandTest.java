@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class AnalyseCommandTest {
@@ -39,6 +40,24 @@ class AnalyseCommandTest {
                 .containsExactly(
                         "ACME,1m,1704466740000,9.00,10.25,9.00,10.25,14,3",
                         "ACME,1m,1704466800000,10.50,11.00,10.50,11.00,2,2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"long 1m", "long 5m", "long 15m", "long 60m", "long session", "long vwap", "symbol A long=5m"})
+    void anEngineThatReadsATimeAverageGetsItsValue(String payload) throws IOException {
+        Path file = Files.writeString(directory.resolve("ticks.csv"), """
+            timestamp,symbol,price,size
+            2024-01-05T15:00:00Z,A,10,1
+            2024-01-05T15:00:00Z,A,12,1
+            """);
+        Path rules = Files.writeString(directory.resolve("crossover.txt"), payload);
+
+        Run run = run(file.toString(), "--set", "classification.crossover-payload=" + rules);
+
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(Files.readString(directory.resolve("out/signals.csv")))
+                .contains("last=12;short=10.3077;long=11.0000");
     }
 
     @Test

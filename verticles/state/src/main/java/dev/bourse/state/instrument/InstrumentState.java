@@ -241,6 +241,17 @@ public final class InstrumentState {
 
     /** Writes the record of the last applied tick into an array, in the columns of the rules' layout. */
     public void write(long[] record, int at) {
+        writeWithoutTimeAverages(record, at);
+        writeTimeAverages(record, at);
+    }
+
+    /** Writes the {@linkplain StateField#isTimeAverage time averages}. */
+    public void writeTimeAverages(long[] record, int at) {
+        trades.writeTimeAverages(units.fine(), record, at);
+    }
+
+    /** Writes the other columns. */
+    public void writeWithoutTimeAverages(long[] record, int at) {
         record[at + StateField.SEQUENCE.ordinal()] = appliedSequence;
         record[at + StateField.TIME.ordinal()] = appliedTime;
         record[at + StateField.DECIMALS.ordinal()] = units.packed();

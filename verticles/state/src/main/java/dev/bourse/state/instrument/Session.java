@@ -88,8 +88,8 @@ final class Session {
         return start;
     }
 
-    /** Writes the session's columns into a record that has its decimals. Averages are multiplied by {@code fine}. */
-    void write(long fine, long[] record, int at) {
+    /** Writes the session's prices and totals into a record that has its decimals. */
+    void write(long[] record, int at) {
         record[at + StateField.SESSION_OPEN.ordinal()] = range.open();
         record[at + StateField.SESSION_HIGH.ordinal()] = range.high();
         record[at + StateField.SESSION_LOW.ordinal()] = range.low();
@@ -98,8 +98,12 @@ final class Session {
         } else {
             StateDecimals.putVolume(volume.value(), record, at);
         }
-        boolean hasVolume = volume.longValue() > 0 || !volume.fitsLong();
         record[at + StateField.SESSION_TRADES.ordinal()] = trades;
+    }
+
+    /** Writes the session's averages, multiplied by {@code fine}. */
+    void writeAverages(long fine, long[] record, int at) {
+        boolean hasVolume = volume.longValue() > 0 || !volume.fitsLong();
         record[at + StateField.SESSION_VWAP.ordinal()] = hasVolume ? notional.average(volume, fine) : StateField.ABSENT;
         record[at + StateField.AVERAGE_SESSION.ordinal()] =
                 priceCount > 0 ? prices.average(priceCount, fine) : StateField.ABSENT;

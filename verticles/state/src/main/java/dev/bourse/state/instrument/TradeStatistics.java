@@ -10,15 +10,12 @@ import dev.bourse.state.bar.Ohlc;
 import dev.bourse.state.bar.ScaledTrade;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The newest trades of one instrument, their averages and their session. Used by one thread. */
 final class TradeStatistics implements KnownPrices {
-    private static final int[] WINDOW_MINUTES = {1, 5, 15, 60};
-
     private final int capacity;
     private final MarketCalendar calendar;
     /** The trades that set the last price. */
@@ -26,7 +23,7 @@ final class TradeStatistics implements KnownPrices {
     /** The other trades, kept for cancels. Null until there is one. */
     private @Nullable TickRing conditional;
 
-    private final WindowAverage[] windows = new WindowAverage[WINDOW_MINUTES.length];
+    private final WindowAverages windows;
     private final ExponentialAverage shortAverage;
     private final ExponentialAverage longAverage;
     private final Lookback[] lookbacks;
@@ -36,9 +33,7 @@ final class TradeStatistics implements KnownPrices {
         this.capacity = rules.ticks();
         this.calendar = calendar;
         this.ticks = new TickRing(capacity);
-        Arrays.setAll(
-                windows,
-                i -> new WindowAverage(WINDOW_MINUTES[i] * 60_000L / rules.windowBuckets(), rules.windowBuckets()));
+        this.windows = new WindowAverages(rules.windowBuckets());
         this.shortAverage = new ExponentialAverage(rules.shortTicks());
         this.longAverage = new ExponentialAverage(rules.longTicks());
         this.lookbacks = rules.lookbacks().stream().map(Lookback::new).toArray(Lookback[]::new);
@@ -59,9 +54,7 @@ final class TradeStatistics implements KnownPrices {
             ringOf(flags).insert(time, price, size, flags);
             return false;
         }
-        for (WindowAverage window : windows) {
-            window.add(time, price);
-        }
+        windows.add(time, price);
         if (time < ticks.newestTime()) {
             insert(time, price, size, flags);
             return false;
@@ -132,9 +125,7 @@ final class TradeStatistics implements KnownPrices {
     void remove(ScaledTrade trade) {
         ringOf(trade.flags()).remove(trade);
         if (TickFlags.setsLast(trade.flags())) {
-            for (WindowAverage window : windows) {
-                window.remove(trade.time(), trade.price());
-            }
+            windows.remove(trade.time(), trade.price());
             rebuild();
         }
     }
@@ -151,9 +142,7 @@ final class TradeStatistics implements KnownPrices {
         if (conditional != null) {
             conditional.adjust(prices, sizes);
         }
-        for (WindowAverage window : windows) {
-            window.adjust(prices);
-        }
+        windows.adjust(prices);
         session.adjust(prices, sizes);
         shortAverage.adjust(prices);
         longAverage.adjust(prices);
@@ -161,18 +150,15 @@ final class TradeStatistics implements KnownPrices {
     }
 
     /**
-     * Writes the columns into a record, with averages multiplied by {@code fine}. Returns the index after the
-     * lookbacks.
+     * Writes all columns but the time averages into a record, with averages multiplied by {@code fine}. Returns the
+     * index after the lookbacks.
      */
     int write(long fine, long[] record, int at) {
         boolean any = ticks.size() > 0;
         record[at + StateField.LAST.ordinal()] = any ? ticks.newestPrice() : StateField.ABSENT;
         record[at + StateField.SIZE.ordinal()] = any ? ticks.newestSize() : StateField.ABSENT;
         record[at + StateField.LAST_SIDE.ordinal()] = any ? side(ticks.newestFlags()) : StateField.ABSENT;
-        session.write(fine, record, at);
-        for (int i = 0; i < windows.length; i++) {
-            record[at + StateField.AVERAGE_1M.ordinal() + i] = windows[i].average(fine);
-        }
+        session.write(record, at);
         record[at + StateField.EXPONENTIAL_SHORT.ordinal()] = shortAverage.average(fine);
         record[at + StateField.EXPONENTIAL_LONG.ordinal()] = longAverage.average(fine);
         int column = at + StateField.COUNT;
@@ -183,15 +169,19 @@ final class TradeStatistics implements KnownPrices {
         return column;
     }
 
+    /** Writes the time averages, multiplied by {@code fine}. */
+    void writeTimeAverages(long fine, long[] record, int at) {
+        session.writeAverages(fine, record, at);
+        windows.write(fine, record, at);
+    }
+
     void write(StateBytesWriter out) {
         ticks.write(out);
         out.putInt(conditional == null ? 0 : 1);
         if (conditional != null) {
             conditional.write(out);
         }
-        for (WindowAverage window : windows) {
-            window.write(out);
-        }
+        windows.write(out);
         shortAverage.write(out);
         longAverage.write(out);
         session.write(out);
@@ -202,9 +192,7 @@ final class TradeStatistics implements KnownPrices {
         if (in.getInt() == 1) {
             ringOf(TickFlags.NO_LAST).read(in);
         }
-        for (WindowAverage window : windows) {
-            window.read(in);
-        }
+        windows.read(in);
         shortAverage.read(in);
         longAverage.read(in);
         session.read(in);

@@ -57,11 +57,20 @@ final class WindowAverage {
             addLate(Math.floorDiv(time, width), price);
             return;
         }
-        newestCarries += WideSum.overflow(newestSum, price);
-        newestCount++;
-        newestSum += price;
-        totalCount++;
-        total.add(price);
+        addToNewestBucket(1, price);
+    }
+
+    boolean isInNewestBucket(long time) {
+        return time >= newestFrom && time < newestFrom + width;
+    }
+
+    /** Adds ticks by their number and the sum of their prices. */
+    void addToNewestBucket(long count, long sum) {
+        newestCarries += WideSum.overflow(newestSum, sum);
+        newestCount += count;
+        newestSum += sum;
+        totalCount += count;
+        total.add(sum);
     }
 
     /** Removes a tick that was added, unless it has left the window. */

@@ -122,7 +122,8 @@ public final class StatePartition {
     }
 
     /**
-     * Applies one tick. If it changed the state, writes the new record into the array.
+     * Applies one tick. If it changed the state, writes the new record into the array, except for what
+     * {@link InstrumentState#writeTimeAverages} adds.
      *
      * @return whether the state changed
      */
@@ -130,7 +131,7 @@ public final class StatePartition {
             long epoch, int instrument, long sequence, long time, long price, long tickSize, int flags, long[] record) {
         InstrumentState changed = change(epoch, instrument, sequence, time, price, tickSize, flags);
         if (changed != null) {
-            changed.write(record, 0);
+            changed.writeWithoutTimeAverages(record, 0);
             closes.add(changed, flags, record, 0);
         }
         return changed != null;
