@@ -45,6 +45,7 @@ final class FileLoader implements AutoCloseable {
     private final Overlaps overlaps = new Overlaps();
     private final Consumer<FileTick> sink;
     private @Nullable Connection database;
+    private long ticks;
 
     /** @param symbols numbers the symbols. Its decimals have no meaning */
     FileLoader(FileOptions options, LocalInstruments symbols, RowLedger ledger, Consumer<FileTick> sink) {
@@ -53,6 +54,7 @@ final class FileLoader implements AutoCloseable {
         this.symbols = symbols;
         this.ledger = ledger;
         this.sink = tick -> {
+            ticks++;
             overlaps.add(tick);
             sink.accept(tick);
         };
@@ -75,8 +77,13 @@ final class FileLoader implements AutoCloseable {
         }
     }
 
+    /** The number of ticks so far. */
+    long ticks() {
+        return ticks;
+    }
+
     private boolean wantsMore() {
-        return ledger.counters().ticks() < mostTicks;
+        return ticks < mostTicks;
     }
 
     private RowSource rowsOf(SourceFile file) throws IOException, SQLException {
@@ -149,7 +156,7 @@ final class FileLoader implements AutoCloseable {
         return List.of(format.toString(), "times of day of " + date + " (--date) in " + zone + " (--zone)");
     }
 
-    private void parse(SourceFile file, RecordFormat records, RecordCounters counters, TickSink ticks)
+    private void parse(SourceFile file, RecordFormat records, RecordCounters counters, TickSink parsed)
             throws IOException {
         byte[] buffer = new byte[records.window() + PART_BYTES];
         try (InputStream input = file.open();
@@ -162,7 +169,7 @@ final class FileLoader implements AutoCloseable {
                 part.get(0, buffer, filled, part.limit());
                 filled += part.limit();
                 end = part.limit() == 0;
-                int taken = records.take(buffer, 0, filled, end, ticks, counters);
+                int taken = records.take(buffer, 0, filled, end, parsed, counters);
                 filled -= taken;
                 System.arraycopy(buffer, taken, buffer, 0, filled);
             }

@@ -1,7 +1,7 @@
 package dev.bourse.data.file;
 
-import dev.bourse.data.format.ByteSearch;
 import dev.bourse.data.layout.Row;
+import dev.bourse.data.record.ByteSearch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;

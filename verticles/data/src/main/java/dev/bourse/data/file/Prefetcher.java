@@ -3,6 +3,7 @@ package dev.bourse.data.file;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -14,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class Prefetcher<T> implements AutoCloseable {
     private static final int PARTS = 8;
 
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("read-ahead").factory());
+    private final ExecutorService thread;
+    private final boolean ownsThread;
     private final ArrayDeque<Future<T>> ahead = new ArrayDeque<>();
     private final ArrayDeque<T> free = new ArrayDeque<>();
     private final Source<T> source;
@@ -28,9 +29,20 @@ final class Prefetcher<T> implements AutoCloseable {
         void fill(T part) throws IOException;
     }
 
+    /** Starts a thread of its own. */
     Prefetcher(Supplier<T> newPart, Source<T> source) {
+        this(newPart, source, null);
+    }
+
+    /** @param shared a single thread that also does other work, or null */
+    Prefetcher(Supplier<T> newPart, Source<T> source, @Nullable ExecutorService shared) {
         this.newPart = newPart;
         this.source = source;
+        this.ownsThread = shared == null;
+        this.thread = shared != null
+                ? shared
+                : Executors.newSingleThreadExecutor(
+                        Thread.ofPlatform().daemon().name("read-ahead").factory());
     }
 
     /** Returns the next part. The previous one is filled again. */
@@ -68,6 +80,10 @@ final class Prefetcher<T> implements AutoCloseable {
     @Override
     public void close() {
         ahead.forEach(part -> part.cancel(false));
-        thread.close();
+        if (ownsThread) {
+            thread.close();
+        } else {
+            CompletableFuture.runAsync(() -> {}, thread).join();
+        }
     }
 }

@@ -15,7 +15,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ticks of recorded files in the order of their time, without repeated and cancelled trades. They can be read any
@@ -84,7 +86,16 @@ public final class Recording implements AutoCloseable {
      * valid only during its call.
      */
     public void replay(Consumer<FileTick> receiver) throws IOException {
-        try (Prefetcher<Block> blocks = new Prefetcher<>(Block::new, from(0)::fill)) {
+        replay(receiver, null);
+    }
+
+    /**
+     * As {@link #replay(Consumer)}, for a caller that has a second thread already.
+     *
+     * @param second an executor with a single thread, or null for a new one
+     */
+    public void replay(Consumer<FileTick> receiver, @Nullable ExecutorService second) throws IOException {
+        try (Prefetcher<Block> blocks = new Prefetcher<>(Block::new, from(0)::fill, second)) {
             for (Block block = blocks.next(); block.size > 0; block = blocks.next()) {
                 block.forEach(receiver);
             }
@@ -106,6 +117,7 @@ public final class Recording implements AutoCloseable {
             for (Path path : paths) {
                 SourceFile.forEach(path, listener, file -> listener.understood(file.name(), loader.load(file)));
             }
+            ledger.counters().ticks(loader.ticks());
         }
         sorter.finish();
     }
@@ -117,7 +129,6 @@ public final class Recording implements AutoCloseable {
         }
         symbols.get(tick.symbol).add(tick);
         sorter.add(tick);
-        ledger.counters().ticks(1);
     }
 
     private void resolve(FileOptions options, InstrumentDirectory instruments, ReadListener listener) {

@@ -19,6 +19,9 @@ final class RowLedger {
     private final List<String> files = new ArrayList<>();
     private final BitSet reversed = new BitSet();
     private final RecordCounters counters = new RecordCounters(RejectionListener.NONE);
+    /** The origin of row 0 of the current file. If the newest row is first, the bits of the rows are inverted. */
+    private long rowZero;
+
     private long lastOrigin = -1;
     private RecordVerdict lastVerdict = RecordVerdict.ACCEPTED;
 
@@ -29,13 +32,13 @@ final class RowLedger {
     /** The following rows are those of this file. */
     void begin(String file, boolean newestFirst) {
         reversed.set(files.size(), newestFirst);
+        rowZero = ((long) files.size() << ROW_BITS) | (newestFirst ? LAST_ROW : 0);
         files.add(file);
     }
 
     /** The {@link FileTick#origin} of a row of the current file. */
     long origin(long row) {
-        int file = files.size() - 1;
-        return ((long) file << ROW_BITS) | place(file, row);
+        return rowZero ^ row;
     }
 
     RecordCounters counters() {
@@ -45,8 +48,9 @@ final class RowLedger {
     /** Counts and reports a row that is dropped. */
     void reject(long origin, RecordVerdict verdict, String text, String detail) {
         int file = (int) (origin >>> ROW_BITS);
+        long row = (reversed.get(file) ? ~origin : origin) & LAST_ROW;
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        Rejection rejection = Rejection.of(place(file, origin & LAST_ROW), verdict, bytes, 0, bytes.length);
+        Rejection rejection = Rejection.of(row, verdict, bytes, 0, bytes.length);
         counters.count(rejection);
         listener.rejected(files.get(file), rejection, detail);
     }
@@ -65,9 +69,5 @@ final class RowLedger {
                 counters.adjust(verdict, 1);
             }
         }
-    }
-
-    private long place(int file, long row) {
-        return reversed.get(file) ? LAST_ROW - row : row;
     }
 }

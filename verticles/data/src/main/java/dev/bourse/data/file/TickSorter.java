@@ -73,7 +73,9 @@ final class TickSorter implements AutoCloseable {
     /** Sorts the last run, which stays in memory. */
     void finish() {
         order = new int[count];
-        Arrays.setAll(order, index -> index * FIELDS);
+        for (int index = 0; index < count; index++) {
+            order[index] = index * FIELDS;
+        }
         if (!inOrder) {
             sort(0, count, new int[count]);
         }

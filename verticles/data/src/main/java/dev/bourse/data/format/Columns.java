@@ -1,5 +1,7 @@
 package dev.bourse.data.format;
 
+import dev.bourse.data.record.ByteSearch;
+
 /** Positions of the comma-separated columns in the bytes of a line. Reused for each line by one thread. */
 final class Columns {
     private static final int MOST = 64;

@@ -1,5 +1,6 @@
 package dev.bourse.data.format;
 
+import dev.bourse.data.record.ByteSearch;
 import dev.bourse.data.record.RecordVerdict;
 import java.util.stream.LongStream;
 

@@ -1,10 +1,12 @@
 package dev.bourse.data.format;
 
+import dev.bourse.data.record.ByteSearch;
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.SymbolCache;
 import dev.bourse.data.record.TickSink;
 import dev.bourse.shared.instrument.Instrument;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lines of {@code ms_since_midnight_NY,symbol,price_x10000,size,exchange,sale_condition,suspicious}, with the trades of
@@ -18,9 +20,14 @@ final class UsTradesCsv implements LineFormat {
     private static final long DAY = 86_400_000L;
 
     private final Columns columns = new Columns();
+    /** A day has a few dozen conditions. Their hash selects the place. */
+    private final @Nullable Condition[] known = new Condition[1_024];
+
     private final SymbolCache symbols;
     private final long midnight;
     private boolean begun;
+
+    private record Condition(long head, int length, int flags) {}
 
     UsTradesCsv(SymbolCache symbols, long midnight) {
         this.symbols = symbols;
@@ -55,11 +62,21 @@ final class UsTradesCsv implements LineFormat {
         if (columns.to(6) - flag != 1 || bytes[flag] != '0') {
             return columns.to(6) == flag ? RecordVerdict.TRUNCATED : RecordVerdict.SUSPICIOUS;
         }
-        long conditions = mask(bytes, columns.from(5), columns.to(5));
-        if (conditions < 0) {
-            return RecordVerdict.MALFORMED;
+        int flags = flags(bytes, columns.from(5), columns.to(5));
+        return flags < 0 ? RecordVerdict.MALFORMED : trade(bytes, midnight + millis, price, size, flags, sink);
+    }
+
+    /** The flags of a condition, or -1 if it is no mask. */
+    private int flags(byte[] bytes, int from, int to) {
+        long head = ByteSearch.head(bytes, from, to);
+        int place = ByteSearch.hash(head) & (known.length - 1);
+        Condition condition = known[place];
+        if (condition == null || condition.head() != head || condition.length() != to - from) {
+            long mask = mask(bytes, from, to);
+            condition = new Condition(head, to - from, mask < 0 ? -1 : SaleConditions.ofMask((int) mask));
+            known[place] = condition;
         }
-        return trade(bytes, midnight + millis, price, size, SaleConditions.ofMask((int) conditions), sink);
+        return condition.flags();
     }
 
     /** Reads up to 8 hexadecimal digits. The result is negative for any other text. */

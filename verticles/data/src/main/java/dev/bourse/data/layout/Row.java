@@ -1,6 +1,6 @@
 package dev.bourse.data.layout;
 
-import dev.bourse.data.format.ByteSearch;
+import dev.bourse.data.record.ByteSearch;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;

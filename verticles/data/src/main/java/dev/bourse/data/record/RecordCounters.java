@@ -51,11 +51,6 @@ public final class RecordCounters {
         add(TICKS, number);
     }
 
-    /** The number of ticks so far. For the counting thread. */
-    public long ticks() {
-        return counts.getPlain(TICKS);
-    }
-
     /** The number of the newest record. For the counting thread. */
     public long records() {
         return records;

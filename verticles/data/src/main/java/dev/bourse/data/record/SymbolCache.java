@@ -15,6 +15,9 @@ public final class SymbolCache {
 
     private final InstrumentDirectory instruments;
     private byte[][] keys = new byte[1024][];
+    /** The first bytes of each key, which for most symbols are all. */
+    private long[] heads = new long[1024];
+
     private @Nullable Instrument[] values = new @Nullable Instrument[1024];
     private int size;
     private int version;
@@ -39,10 +42,13 @@ public final class SymbolCache {
     /** The instrument with the symbol {@code bytes[from, to)}, null if there is none. */
     public @Nullable Instrument find(byte[] bytes, int from, int to) {
         int mask = keys.length - 1;
+        long head = ByteSearch.head(bytes, from, to);
         int slot = hash(bytes, from, to) & mask;
         while (values[slot] != null) {
             byte[] key = keys[slot];
-            if (Arrays.equals(key, 0, key.length, bytes, from, to)) {
+            if (heads[slot] == head
+                    && key.length == to - from
+                    && (key.length <= Long.BYTES || Arrays.equals(key, 0, key.length, bytes, from, to))) {
                 return values[slot];
             }
             slot = (slot + 1) & mask;
@@ -88,6 +94,7 @@ public final class SymbolCache {
         byte[][] oldKeys = keys;
         @Nullable Instrument[] oldValues = values;
         keys = new byte[oldKeys.length * 2][];
+        heads = new long[keys.length];
         values = new @Nullable Instrument[oldKeys.length * 2];
         size = 0;
         for (int slot = 0; slot < oldKeys.length; slot++) {
@@ -105,6 +112,7 @@ public final class SymbolCache {
             slot = (slot + 1) & mask;
         }
         keys[slot] = key;
+        heads[slot] = ByteSearch.head(key, 0, key.length);
         values[slot] = instrument;
         size++;
     }
@@ -114,10 +122,10 @@ public final class SymbolCache {
     }
 
     private static int hash(byte[] bytes, int from, int to) {
-        int hash = 0;
-        for (int index = from; index < to; index++) {
-            hash = hash * 31 + bytes[index];
+        long hash = ByteSearch.head(bytes, from, to);
+        for (int at = from + Long.BYTES; at < to; at += Long.BYTES) {
+            hash = hash * 31 + ByteSearch.head(bytes, at, to);
         }
-        return hash ^ (hash >>> 15);
+        return ByteSearch.hash(hash);
     }
 }

@@ -2,6 +2,7 @@ package dev.bourse.data.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.data.record.ByteSearch;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -2,10 +2,19 @@ package dev.bourse.data.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.data.record.LocalInstruments;
 import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.data.record.SymbolCache;
+import dev.bourse.data.record.TickSink;
+import dev.bourse.shared.instrument.Universe;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +51,38 @@ final class UsTradesCsvTest {
                 .isEqualTo(Map.of(RecordVerdict.HEADER, 1L, RecordVerdict.TOO_LONG, 1L, RecordVerdict.ACCEPTED, 1L));
     }
 
+    @Test
+    void aConditionIsNotTakenForAnEarlierOneThatBeginsAlike() {
+        String lines = Stream.of("20002000", "200020000", "1", "1\0", "20002000", "1")
+                .map(condition -> LINE.replace("20002000", condition))
+                .collect(Collectors.joining());
+
+        FormatRun run = FormatRun.closed(TickFormat.US_TRADES).read(HEADER + lines);
+
+        assertThat(run.verdicts())
+                .isEqualTo(Map.of(RecordVerdict.HEADER, 1L, RecordVerdict.MALFORMED, 2L, RecordVerdict.ACCEPTED, 4L));
+    }
+
+    @Test
+    void eachOfMoreConditionsThanAreRememberedHasItsOwnFlags() {
+        int[] masks = new SplittableRandom(1)
+                .ints(5_000)
+                .map(bits -> bits & (bits >>> 7) & (bits >>> 13))
+                .toArray();
+        UsTradesCsv format = new UsTradesCsv(new SymbolCache(new LocalInstruments(Universe.EMPTY, true)), 0);
+        List<Integer> found = new ArrayList<>();
+        TickSink sink = (instrument, time, price, size, flags) -> found.add(flags);
+
+        format.line(new byte[0], 0, 0, sink);
+        for (int mask : masks) {
+            byte[] line = LINE.replace("20002000", Integer.toHexString(mask)).getBytes(StandardCharsets.UTF_8);
+            format.line(line, 0, line.length - 1, sink);
+        }
+
+        assertThat(found)
+                .isEqualTo(Arrays.stream(masks).mapToObj(SaleConditions::ofMask).toList());
+    }
+
     @ParameterizedTest(name = "US trades: {0} is rejected as {1}")
     @CsvSource(
             delimiter = '|',
@@ -50,6 +91,7 @@ final class UsTradesCsvTest {
                 "14400464,ABC,1674100,100,P,20002000,|TRUNCATED",
                 "14400464,ABC,1674100,100,P,20002000,1|SUSPICIOUS",
                 "14400464,ABC,1674100,100,P,20002000,0,9|MALFORMED",
+                "14400464,ABC,1674100,100,P,2000200x,0|MALFORMED",
                 "86400000,ABC,1674100,100,P,20002000,0|TIME_RANGE",
                 "1x,ABC,1674100,100,P,20002000,0|TIME",
                 "14400464,ABC,-1674100,100,P,20002000,0|PRICE_RANGE",

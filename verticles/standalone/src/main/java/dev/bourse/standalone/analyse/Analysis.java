@@ -62,7 +62,8 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
 
     /** Applies all ticks of the recording. */
     Result run() throws IOException {
-        recording.replay(tick -> states.apply(tick, recording));
+        // On two processors, a third thread would interrupt this one, which has the most work.
+        recording.replay(tick -> states.apply(tick, recording), classifier.thread());
         return finish();
     }
 

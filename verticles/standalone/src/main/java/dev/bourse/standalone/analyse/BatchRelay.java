@@ -31,6 +31,11 @@ final class BatchRelay<T> implements AutoCloseable {
         this.drain = drain;
     }
 
+    /** The second thread, for other work between the batches. */
+    ExecutorService thread() {
+        return thread;
+    }
+
     /** Takes a full batch, and returns an empty one. */
     T exchange(T full) {
         submit(full);

@@ -8,6 +8,7 @@ import dev.bourse.shared.instrument.Instrument;
 import dev.bourse.shared.message.StateLayout;
 import dev.bourse.shared.partition.Partitions;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
 
 /** Classifies states in their order on a second thread, while the calling thread computes the next ones. */
 final class ClassifierThread implements AutoCloseable {
@@ -33,6 +34,11 @@ final class ClassifierThread implements AutoCloseable {
         this.filling = new States();
     }
 
+    /** The second thread, for other work between the batches. */
+    ExecutorService thread() {
+        return relay.thread();
+    }
+
     void add(Instrument instrument, long[] record) {
         System.arraycopy(record, 0, filling.records, filling.size * stride, stride);
         filling.instruments[filling.size++] = instrument;
@@ -50,8 +56,11 @@ final class ClassifierThread implements AutoCloseable {
         StateView view = new StateView();
         for (int index = 0; index < states.size; index++) {
             Instrument instrument = states.instruments[index];
-            classes.add(instrument);
-            classes.classify(instrument.id(), view.show(states.records, index * stride), listener);
+            view.show(states.records, index * stride);
+            if (!classes.classify(instrument.id(), view, listener)) {
+                classes.add(instrument);
+                classes.classify(instrument.id(), view, listener);
+            }
         }
         states.size = 0;
     }

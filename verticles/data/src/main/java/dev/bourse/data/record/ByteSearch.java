@@ -1,4 +1,4 @@
-package dev.bourse.data.format;
+package dev.bourse.data.record;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -12,6 +12,8 @@ public final class ByteSearch {
 
     /** As a factor, it moves the highest bit of each byte into the highest byte. */
     private static final long GATHER = 0x0002_0408_1020_4081L;
+
+    private static final long GOLDEN_RATIO = 0x9e37_79b9_7f4a_7c15L;
 
     private ByteSearch() {}
 
@@ -27,7 +29,7 @@ public final class ByteSearch {
     }
 
     /** One bit for each of the 1 to 64 bytes in {@code bytes[from, to)}, which is set at the wanted character. */
-    static long places(byte[] bytes, int from, int to, char wanted) {
+    public static long places(byte[] bytes, int from, int to, char wanted) {
         long places = 0;
         for (int at = from; at < to; at += Long.BYTES) {
             places |= ((marks(bytes, at, wanted) * GATHER) >>> (Long.SIZE - Byte.SIZE)) << (at - from);
@@ -51,7 +53,7 @@ public final class ByteSearch {
     }
 
     /** The value of 1 to 8 digits, or -1 for any other text. */
-    static long digits(byte[] bytes, int from, int to) {
+    public static long digits(byte[] bytes, int from, int to) {
         if (to <= from || to - from > Long.BYTES) {
             return -1;
         }
@@ -62,6 +64,17 @@ public final class ByteSearch {
         long pairs = (digits * 10 + (digits >>> 8)) & 0x00ff_00ff_00ff_00ffL;
         long fours = (pairs * 100 + (pairs >>> 16)) & 0x0000_ffff_0000_ffffL;
         return (fours * 10_000 + (fours >>> 32)) & 0xffff_ffffL;
+    }
+
+    /** The first 0 to 8 bytes of {@code bytes[from, to)} as a number. With the length, it identifies a short text. */
+    public static long head(byte[] bytes, int from, int to) {
+        int half = 4 * Math.min(to - from, Long.BYTES);
+        return word(bytes, from) & ~(-1L << half << half);
+    }
+
+    /** A hash of such a number, whose lowest bits depend on all bytes. */
+    public static int hash(long word) {
+        return (int) (((word ^ (word >>> Integer.SIZE)) * GOLDEN_RATIO) >>> Integer.SIZE);
     }
 
     private static long zeros(long word) {
