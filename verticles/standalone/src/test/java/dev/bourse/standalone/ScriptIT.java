@@ -14,6 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands and error messages of the launcher script. */
 class ScriptIT {
+    private static final String TRAINING = "bourse: training the JVM, which takes some seconds once after each build";
+
     @Test
     void helpListsEveryCommand() throws Exception {
         Command.Result help = Command.run(Map.of(), Command.script(), "help");
@@ -85,19 +87,50 @@ class ScriptIT {
 
     @Test
     void theTrainingOfAnAotCacheDoesNotGetTheSettingsOfTheUser(@TempDir Path folder) throws Exception {
-        String training = """
-            eval "$(sed -n '/^make_aot_cache()/,/^}/p' "$0")"
-            sleep() { :; }
-            flock() { :; }
-            is_aot_cache() { false; }
-            train() { echo "archive=$BOURSE_EXCHANGE_ARCHIVE config=$BOURSE_CONFIG"; exit; }
-            make_aot_cache "$1/cache" train
-            """;
         Map<String, String> settings = Map.of("BOURSE_EXCHANGE_ARCHIVE", "/backup", "BOURSE_CONFIG", "/settings");
 
-        Command.Result result = Command.run(settings, "bash", "-c", training, Command.script(), folder.toString());
+        trainTwice(folder, settings, "echo archive=${BOURSE_EXCHANGE_ARCHIVE:-} config=${BOURSE_CONFIG:-}");
 
-        assertThat(result.out()).containsExactly("archive= config=");
+        assertThat(folder.resolve("cache.log")).hasContent("archive= config=");
+    }
+
+    @Test
+    void anAotCacheIsMadeOnceAndUsedAtOnce(@TempDir Path folder) throws Exception {
+        Command.Result result = trainTwice(folder, Map.of(), "echo trained >\"${3#*=}\"");
+
+        assertThat(result.err()).containsExactly(TRAINING);
+        assertThat(result.out()).contains("-XX:AOTCache=" + folder.resolve("cache"));
+        assertThat(folder.resolve("cache")).hasContent("trained");
+    }
+
+    @Test
+    void aFailedTrainingIsReportedAndNotRepeated(@TempDir Path folder) throws Exception {
+        Command.Result result = trainTwice(folder, Map.of(), "echo half >\"${3#*=}\"; false");
+
+        assertThat(result.code()).isZero();
+        assertThat(result.err())
+                .containsExactly(
+                        TRAINING,
+                        "bourse: the training failed, so this build starts more slowly, see "
+                                + folder.resolve("cache.log"));
+        assertThat(folder.resolve("cache")).isEmptyFile();
+    }
+
+    /** Asks twice for a cache that the given commands train, and prints the flags of the JVM. */
+    private static Command.Result trainTwice(Path folder, Map<String, String> settings, String training)
+            throws Exception {
+        String script = """
+            source "$0" help >/dev/null
+            jdk=$2 stamp=$1/stamp target=none java_flags=(-Xmx1g)
+            touch -d yesterday "$stamp"
+            train() { %s; }
+            make_aot_cache "$1/cache" train
+            make_aot_cache "$1/cache" train
+            use_aot_cache "$1/cache"
+            printf '%%s\\n' "${java_flags[@]}"
+            """.formatted(training);
+        return Command.run(
+                settings, "bash", "-c", script, Command.script(), folder.toString(), System.getProperty("java.home"));
     }
 
     /** Returns a copy of the script that finds no JDK. */

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -49,8 +48,8 @@ public final class AnalyseCommand implements Callable<Integer> {
     @Option(names = "--trades", description = "also writes each trade with the quote in force")
     private boolean trades;
 
-    @Option(names = "--partitions", description = "number of partitions, which does not change the output (64)")
-    private int partitions = 64;
+    @Option(names = "--partitions", description = "number of partitions, which does not change the output (1)")
+    private int partitions = 1;
 
     @Option(
             names = "--engines",
@@ -76,8 +75,8 @@ public final class AnalyseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (NamedEngines loaded = NamedEngines.load(engines, options)) {
-            return run(loaded);
+        try {
+            return warmUpAndRun();
         } catch (IOException | UncheckedIOException | IllegalArgumentException | IllegalStateException invalid) {
             CommandLine line = commandLine();
             line.getErr().println("bourse: " + FileFailures.message(invalid));
@@ -86,9 +85,19 @@ public final class AnalyseCommand implements Callable<Integer> {
         }
     }
 
-    private int run(NamedEngines loaded) throws IOException {
+    /** The sample is read first, so that a second processor compiles the reader while the engines load. */
+    private int warmUpAndRun() throws IOException {
         input.checkOutput(directory);
-        double warmUpSeconds = warmUp(loaded);
+        long began = System.nanoTime();
+        try (Recording sample = input.sample(options.settings(), warmUpRows).orElse(null)) {
+            double sampleSeconds = secondsSince(began);
+            try (NamedEngines loaded = NamedEngines.load(engines, options)) {
+                return run(loaded, sample == null ? 0 : sampleSeconds + warmUp(sample, loaded));
+            }
+        }
+    }
+
+    private int run(NamedEngines loaded, double warmUpSeconds) throws IOException {
         long began = System.nanoTime();
         try (ResultFolder results = new ResultFolder(directory);
                 InputReport report =
@@ -111,24 +120,18 @@ public final class AnalyseCommand implements Callable<Integer> {
     }
 
     /** Processes the first ticks without output, so that the code is compiled. Returns the seconds that it took. */
-    private double warmUp(NamedEngines loaded) throws IOException {
+    private double warmUp(Recording sample, NamedEngines loaded) throws IOException {
         long began = System.nanoTime();
-        Optional<Recording> sample = warmUpRows <= 0 || loaded.direct().isEmpty()
-                ? Optional.empty()
-                : input.sample(options.settings(), warmUpRows);
-        if (sample.isEmpty()) {
-            return 0;
-        }
-        try (Recording recording = sample.get();
-                ResultFolder discarded = new ResultFolder(directory);
-                Analysis analysis = analysis(discarded.unfinished(), TableFormat.CSV, loaded, recording)) {
-            analysis.run();
+        if (loaded.direct().isPresent()) {
+            try (ResultFolder discarded = new ResultFolder(directory);
+                    Analysis analysis = analysis(discarded.unfinished(), TableFormat.CSV, loaded, sample)) {
+                analysis.run();
+            }
         }
         return secondsSince(began);
     }
 
     private Analysis analysis(Path into, TableFormat as, NamedEngines loaded, Recording recording) throws IOException {
-
         return new Analysis(into, as, new Partitions(partitions), options, loaded, recording);
     }
 

@@ -26,6 +26,8 @@ public final class AnalysisOptions {
             description = "any other setting of the state and classification groups, for example state.lookbacks=20,50")
     private Map<String, String> settings = Map.of();
 
+    private @Nullable StateOptions state;
+
     /** The options as settings, in a new map. */
     public Map<String, String> settings() {
         Map<String, String> all = new HashMap<>(settings);
@@ -45,6 +47,9 @@ public final class AnalysisOptions {
     }
 
     private StateOptions state() {
-        return StateOptions.from(Settings.of(settings()));
+        if (state == null) {
+            state = StateOptions.from(Settings.of(settings()));
+        }
+        return state;
     }
 }

@@ -76,7 +76,8 @@ public final class InputFiles {
     /** Reads the first ticks without a report. Empty unless the first file is large and needs no unpacking. */
     Optional<Recording> sample(Map<String, String> settings, int ticks) throws IOException {
         Path first = paths.getFirst();
-        if (!Files.isRegularFile(first)
+        if (ticks <= 0
+                || !Files.isRegularFile(first)
                 || Files.size(first) <= LARGE_BYTES
                 || first.toString().endsWith(".zip")) {
             return Optional.empty();

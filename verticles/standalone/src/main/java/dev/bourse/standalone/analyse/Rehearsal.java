@@ -21,9 +21,10 @@ import picocli.CommandLine;
  * trades have the bursts, pauses and conditions of real ones, since the compiler leaves out what a profile lacks.
  */
 public final class Rehearsal {
-    private static final int ROWS = 300_000;
+    private static final int ROWS = 200_000;
     private static final List<String> SYMBOLS = List.of("A", "ACME", "BIG", "LONGER");
     private static final List<String> CONDITIONS = List.of("20002020", "80000000", "4000", "1000000", "a0");
+    private static final String EXTENDED_HOURS = "20002000";
     private static final Instant MIDNIGHT = Instant.parse("2025-03-04T00:00:00Z");
 
     private record Invented(int id, long millis, String symbol, long price, int size, String condition) {
@@ -67,14 +68,15 @@ public final class Rehearsal {
             millis += id % 20_011 == 0 ? 1_000_000 : random.nextInt(4) == 0 ? random.nextInt(1_500) : 0;
             int symbol = random.nextInt(prices.length);
             prices[symbol] += random.nextInt(4) == 0 ? 100L * random.nextInt(-2, 3) : 0;
-            boolean unusual = id < 1_000 || random.nextInt(30) == 0;
+            boolean unusual = random.nextInt(30) == 0;
+            String condition = unusual ? CONDITIONS.get(random.nextInt(CONDITIONS.size())) : "1";
             Invented trade = new Invented(
                     id,
                     millis,
                     SYMBOLS.get(symbol),
                     prices[symbol] + (unusual ? random.nextInt(100) : 0),
                     random.nextInt(1, id % 5_003 == 0 ? 1_000_000 : 2_000),
-                    unusual ? CONDITIONS.get(random.nextInt(CONDITIONS.size())) : "1");
+                    id % 100_000 < 2_000 ? EXTENDED_HOURS : condition);
             out.write(format.apply(trade) + "\n");
         }
     }
