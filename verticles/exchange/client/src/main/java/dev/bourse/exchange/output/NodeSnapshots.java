@@ -7,10 +7,12 @@ import dev.bourse.exchange.state.ExchangeState;
 import io.aeron.Aeron;
 import io.aeron.FragmentAssembler;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.archive.client.ArchiveException;
 import io.aeron.exceptions.AeronException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
@@ -64,10 +66,7 @@ public final class NodeSnapshots {
                 List<ArchiveRecording> whole = ArchiveRecording.list(archive, ALIAS, STREAM).stream()
                         .filter(recording -> !recording.grows() && recording.stop() > recording.start())
                         .toList();
-                for (ArchiveRecording recording : whole) {
-                    long number = SnapshotReplay.read(archive, source, recording, NodeSnapshots::numberOf);
-                    found.add(new Found(source, recording, number));
-                }
+                whole.forEach(recording -> find(archive, source, recording).ifPresent(found::add));
                 if (whole.isEmpty()) {
                     withoutSnapshot++;
                     failures.add(source.name() + " has no snapshot");
@@ -95,6 +94,17 @@ public final class NodeSnapshots {
             }
         }
         throw new IllegalStateException("no node has a readable snapshot of the exchange: " + failures);
+    }
+
+    /** Empty if the node has purged the snapshot since it was listed. Its newer ones are still of use then. */
+    private Optional<Found> find(AeronArchive archive, OutputSource source, ArchiveRecording recording) {
+        try {
+            long number = SnapshotReplay.read(archive, source, recording, NodeSnapshots::numberOf);
+            return Optional.of(new Found(source, recording, number));
+        } catch (ArchiveException refused) {
+            failures.add(source.name() + ": " + refused.getMessage());
+            return Optional.empty();
+        }
     }
 
     private ExchangeState fromJournal() {
