@@ -5,7 +5,7 @@
   By default, it connects the processes of one machine over the loopback interface. Every fat jar contains this file. To use another
   file, set cluster.config. To override single values, use Hazelcast's own variables, such as
   HZ_NETWORK_JOIN_TCPIP_ENABLED=false and HZ_NETWORK_JOIN_KUBERNETES_ENABLED=true, or Bourse's settings
-  cluster.name, cluster.host, cluster.port and cluster.members (docs/operations.md).
+  cluster.name, cluster.host, cluster.port and cluster.members (docs/operate/operations.md).
 
   Only members can connect to the port of members (5701). To use Hazelcast Management Center, start Bourse with the setting
   cluster.management-center=true. Then connect to the cluster "bourse" at 127.0.0.1:5801, from the same machine.

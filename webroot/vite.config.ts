@@ -52,7 +52,7 @@ export default defineConfig({
   css: { postcss: { plugins: [withoutDockThemes] } },
   plugins: [budget(300_000, FIRST_SCREEN), fontLicense],
   server: {
-    fs: { allow: ['.', '../clients/typescript', '../docs/settings.md'] },
+    fs: { allow: ['.', '../clients/typescript', '../docs/reference/settings.md'] },
     proxy: {
       '/eventbus': { target: server, ws: true },
       '/v1': { target: server, ws: true },

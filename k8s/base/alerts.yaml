@@ -1,4 +1,4 @@
-# For the Prometheus operator. docs/metrics.md explains the metrics.
+# For the Prometheus operator. docs/reference/metrics.md explains the metrics.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

@@ -1,4 +1,4 @@
-# Holds the states of the instruments. It is a StatefulSet: see docs/decisions/0008-kubernetes-workloads.md.
+# Holds the states of the instruments. It is a StatefulSet: see docs/internals/decisions/0008-kubernetes-workloads.md.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

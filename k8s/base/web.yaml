@@ -1,4 +1,4 @@
-# Serves the page and the API. It is a Deployment with autoscaling: see docs/decisions/0008-kubernetes-workloads.md.
+# Serves the page and the API. It is a Deployment with autoscaling: see docs/internals/decisions/0008-kubernetes-workloads.md.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -23,7 +23,7 @@ const PAGE_INPUTS = [
     'src',
     'build',
     '../clients/typescript/src',
-    '../docs/settings.md',
+    '../docs/reference/settings.md',
 ];
 const TEST_INPUTS = [
     ...PAGE_INPUTS,

@@ -1,7 +1,7 @@
-/* Dry runs and batches as types. docs/orders.md explains them. */
+/* Dry runs and batches as types. docs/concepts/orders.md explains them. */
 import type { NewOrder, OrderAnswer } from './types.ts';
 
-/** Why the exchange rejects an order. docs/protocol/errors.md lists the codes. */
+/** Why the exchange rejects an order. docs/reference/protocol/errors.md lists the codes. */
 export interface Rejection {
   readonly status: number;
   readonly code: string;

@@ -1,4 +1,4 @@
-/* Positions and their profit as types. docs/protocol/exchange-rest.md explains them. */
+/* Positions and their profit as types. docs/reference/protocol/exchange-rest.md explains them. */
 
 /** Amounts in the quote asset `asset`. */
 export interface Valuation {

@@ -1,6 +1,6 @@
 const encoder = new TextEncoder();
 
-/** A signature with an API key, as in docs/protocol/exchange-rest.md. */
+/** A signature with an API key, as in docs/reference/protocol/exchange-rest.md. */
 export interface Signature {
   readonly key: string;
   readonly timestamp: string;

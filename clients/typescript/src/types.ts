@@ -1,6 +1,6 @@
 /*
- * Answers and messages of the exchange as types: docs/protocol/exchange-rest.md, exchange-ws.md and marketdata-ws.md.
- * Numbers are decimal texts. Times are microseconds since 1970 UTC.
+ * Answers and messages of the exchange as types: docs/reference/protocol/exchange-rest.md, exchange-ws.md and
+ * marketdata-ws.md. Numbers are decimal texts. Times are microseconds since 1970 UTC.
  */
 
 export type Role = 'trader' | 'operator' | 'auditor';
@@ -36,7 +36,7 @@ export interface MarketInstrument extends Instrument {
   };
 }
 
-/** Fields of a new order. docs/orders.md explains them. */
+/** Fields of a new order. docs/concepts/orders.md explains them. */
 export interface NewOrder {
   /** An account of the user's firm. */
   readonly account?: number;
@@ -241,7 +241,9 @@ export interface Trade {
   readonly aggressor: Aggressor;
 }
 
-/** The state of an instrument. The further columns are those of docs/analysis.md. Unknown values are absent. */
+/**
+ * The state of an instrument. The further columns are those of docs/concepts/analysis.md. Unknown values are absent.
+ */
 export interface AnalysisState {
   readonly symbol: string;
   readonly sequence: number;

@@ -46,7 +46,7 @@ configMapGenerator:
     behavior: merge
     literals:
       - BOURSE_CLUSTER_BACKUP_APART=zone
-      # Number of members with data: see docs/operations.md, network partitions.
+      # Number of members with data: see docs/operate/operations.md, network partitions.
       - BOURSE_CLUSTER_SIZE=6
       - BOURSE_CLUSTER_MINIMUM=3
       - BOURSE_LOG_FOLDERS=6

@@ -19,7 +19,7 @@ configMapGenerator:
   - name: bourse-settings
     behavior: merge
     literals:
-      # Number of members with data: see docs/operations.md, network partitions.
+      # Number of members with data: see docs/operate/operations.md, network partitions.
       - BOURSE_CLUSTER_SIZE=6
       - BOURSE_CLUSTER_MINIMUM=3
       - BOURSE_LOG_FOLDERS=6

@@ -32,8 +32,8 @@ export interface LinkCounters {
 }
 
 /**
- * The connection to the server, as in docs/protocol/browser.md. It registers, sends the view, acknowledges frames,
- * detects gaps and timeouts, and reconnects after a growing pause.
+ * The connection to the server, as in docs/reference/protocol/browser.md. It registers, sends the view, acknowledges
+ * frames, detects gaps and timeouts, and reconnects after a growing pause.
  */
 export class Link {
   readonly counters: LinkCounters = {

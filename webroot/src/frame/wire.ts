@@ -1,6 +1,6 @@
 /*
- * Messages of docs/protocol/browser.md as types. Prices and sizes are scaled integers, and times are milliseconds since
- * 1970 UTC.
+ * Messages of docs/reference/protocol/browser.md as types. Prices and sizes are scaled integers, and times are
+ * milliseconds since 1970 UTC.
  */
 
 /** The size of a bar, such as `5m` or `500t`. */

@@ -17,7 +17,7 @@ describe('a form of limits', () => {
 });
 
 describe('the list of settings', () => {
-  const documented = documentedSettings(readFileSync('../docs/settings.md', 'utf8'));
+  const documented = documentedSettings(readFileSync('../docs/reference/settings.md', 'utf8'));
 
   it('has the documented settings, but no secrets', () => {
     const standardOf = (key: string): string | undefined => documented.find((one) => one.key === key)?.standard;

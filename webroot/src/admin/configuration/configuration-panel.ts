@@ -1,5 +1,5 @@
 import { html } from 'lit';
-import reference from '../../../../docs/settings.md?raw';
+import reference from '../../../../docs/reference/settings.md?raw';
 import { ifOperator, showTo, STAFF, type ConsoleView } from '../../console/access.ts';
 import { change, get } from '../../console/calls.ts';
 import { formButton, type Form } from '../../console/form.ts';

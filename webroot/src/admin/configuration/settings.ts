@@ -7,7 +7,7 @@ export interface Setting {
   readonly meaning: string;
 }
 
-/** Reads the tables of docs/settings.md, which are generated from the code. Secrets cannot be shared. */
+/** Reads the tables of docs/reference/settings.md, which are generated from the code. Secrets cannot be shared. */
 export function documentedSettings(markdown: string): readonly Setting[] {
   return markdown
     .split('\n')

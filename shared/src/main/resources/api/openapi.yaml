@@ -474,7 +474,7 @@ paths:
         expireTime. With ioc, the order trades at once and the rest is cancelled. With fok, it trades completely at once or is rejected.
         fok-budget is fok for limit orders with funds in place of a price: a buy costs at most the funds, and a sell yields at least the
         funds. To repeat a request safely, send a clientOrderId. The exchange then places the order only once.
-        An order needs a quantity or an amount. An oco order rests at its price, and becomes a stop order at its stopPrice. docs/orders.md
+        An order needs a quantity or an amount. An oco order rests at its price, and becomes a stop order at its stopPrice. docs/concepts/orders.md
         explains oco, trailing stop and bracket orders.
       x-roles: [trader]
       parameters:
@@ -857,7 +857,7 @@ paths:
       summary: Create a firm, or change the firm with this name
       description: >-
         Roles: operator. The number of a firm stands for all its accounts in limits, kill switches, mass cancels, lists and reports.
-        docs/brokers.md explains firms.
+        docs/guides/brokers.md explains firms.
       x-roles: [operator]
       requestBody:
         required: true
@@ -2845,7 +2845,7 @@ paths:
       operationId: complianceReport
       x-roles: [operator, auditor]
       summary: List trading that an auditor should look at
-      description: 'Roles: operator, auditor. Without a time, the report has the last 24 hours of the exchange. docs/reports.md explains the checks.'
+      description: 'Roles: operator, auditor. Without a time, the report has the last 24 hours of the exchange. docs/guides/reports.md explains the checks.'
       parameters:
         - name: check
           in: query
@@ -2905,7 +2905,7 @@ paths:
       summary: Send ticks to the analysis
       description: >-
         For vendors. The header Bourse-Vendor has the name of the vendor, and Authorization has Bearer and its token from data.http.tokens.
-        A wrong line does not affect the others. docs/protocol/http-feed.md has the fields of each kind of tick.
+        A wrong line does not affect the others. docs/reference/protocol/http-feed.md has the fields of each kind of tick.
       security: []
       requestBody:
         required: true
@@ -3584,7 +3584,7 @@ components:
         forgotten: {type: integer, description: Events up to this sequence are no longer stored}
         sequence: {type: integer, description: Sequence of the last change that the response includes}
     Event:
-      description: Further fields depend on the event. docs/protocol/exchange-ws.md lists them
+      description: Further fields depend on the event. docs/reference/protocol/exchange-ws.md lists them
       type: object
       required: [event, sequence, time, orderId, symbol, side]
       properties:
@@ -4696,7 +4696,7 @@ components:
         type: {type: string, description: Always about:blank}
         title: {type: string, description: Name of the HTTP status}
         status: {type: integer, description: HTTP status}
-        code: {type: string, description: Stable code for programs. docs/protocol/errors.md lists all codes}
+        code: {type: string, description: Stable code for programs. docs/reference/protocol/errors.md lists all codes}
         detail: {type: string, description: 'Sentence for people, which can change'}
         field: {type: string, description: 'Field, parameter or header with the error'}
         allowed: {type: string, description: Allowed values}

@@ -1,4 +1,4 @@
-"""Computes a backtest of the engine range from docs/backtest.md, without any code of Bourse.
+"""Computes a backtest of the engine range from docs/guides/backtest.md, without any code of Bourse.
 
     python3 expected.py FILE FOLDER
 

@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** The measures of a backtest. docs/backtest.md defines them. */
+/** The measures of a backtest. docs/guides/backtest.md defines them. */
 public enum Measure {
     NET_PROFIT,
     TOTAL_RETURN,

@@ -7,7 +7,7 @@ import dev.bourse.shared.model.Model;
 import dev.bourse.shared.model.ModelFormat;
 import java.nio.file.Path;
 
-/** Opens ONNX files. docs/engines.md describes how a model names its inputs and classes. */
+/** Opens ONNX files. docs/guides/engines.md describes how a model names its inputs and classes. */
 public final class OnnxFormat implements ModelFormat {
     @Override
     public String name() {

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/protocol/errors.md} lists every error code. */
+/** {@code docs/reference/protocol/errors.md} lists every error code. */
 class ErrorsDocumentTest {
     @Test
     void theTableMatchesTheCode() throws Exception {
@@ -15,6 +15,6 @@ class ErrorsDocumentTest {
                 .map(code -> "| %d | `%s` | %s |%n".formatted(code.status(), code.word(), code.meaning()))
                 .collect(Collectors.joining("", "\n| status | code | meaning |\n|---|---|---|\n", ""));
 
-        new GeneratedTables("docs/protocol/errors.md", "<!-- Table from ErrorCode -->").assertEqual(table);
+        new GeneratedTables("docs/reference/protocol/errors.md", "<!-- Table from ErrorCode -->").assertEqual(table);
     }
 }

@@ -15,7 +15,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/metrics.md} lists every metric that the code registers. */
+/** {@code docs/reference/metrics.md} lists every metric that the code registers. */
 class MetricsDocumentTest {
     private static final Pattern METRIC = Pattern.compile("\\bbourse_[a-z_]+[a-z]\\b(?!\\*)");
 
@@ -23,13 +23,13 @@ class MetricsDocumentTest {
     void theTableMatchesTheCode() throws Exception {
         Collection<Metric> metrics = Metric.registered().values();
         assertThat(metrics).hasSizeGreaterThan(100);
-        new GeneratedTables("docs/metrics.md", "<!-- Tables from the metrics in the code -->")
+        new GeneratedTables("docs/reference/metrics.md", "<!-- Tables from the metrics in the code -->")
                 .assertEqual(tables(metrics));
     }
 
     @Test
     void everyHopIsExplained() throws Exception {
-        String document = Files.readString(Repository.root().resolve("docs/metrics.md"));
+        String document = Files.readString(Repository.root().resolve("docs/reference/metrics.md"));
         assertThat(Metric.registered().values().stream()
                         .filter(metric -> metric.type().equals("hop")))
                 .isNotEmpty()

@@ -39,10 +39,10 @@ class ProtocolDocumentTest {
         "clients/java, binary, exchange-binary",
         "verticles/marketdata, multicast, marketdata-multicast"
     })
-    @DisplayName("each message and enumeration of a schema has its table in docs/protocol")
+    @DisplayName("each message and enumeration of a schema has its table in docs/reference/protocol")
     void tables(String module, String schema, String name) throws Exception {
         Path xml = Repository.root().resolve(module + "/src/main/resources/protocol/" + schema + ".xml");
-        new GeneratedTables("docs/protocol/" + name + ".md", "<!-- Tables from " + schema + ".xml -->")
+        new GeneratedTables("docs/reference/protocol/" + name + ".md", "<!-- Tables from " + schema + ".xml -->")
                 .assertEqual(tables(parse(xml)));
     }
 

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/settings.md} lists every setting of every process. */
+/** {@code docs/reference/settings.md} lists every setting of every process. */
 class SettingsDocumentTest {
     private static final String STANDALONE = "standalone";
     private static final int PROCESSES = 11;
@@ -49,7 +49,7 @@ class SettingsDocumentTest {
 
     @Test
     void theTableMatchesTheCode() throws Exception {
-        new GeneratedTables("docs/settings.md", "<!-- Tables from the options in the code -->")
+        new GeneratedTables("docs/reference/settings.md", "<!-- Tables from the options in the code -->")
                 .assertEqual(tables(rows()));
     }
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Builds the parts of the answer to {@code GET /v1/cluster}. docs/operations.md describes the fields. */
+/** Builds the parts of the answer to {@code GET /v1/cluster}. docs/operate/operations.md describes the fields. */
 final class ClusterDocument {
     private static final List<String> GROUPS = List.of("data", "state", "classification");
 

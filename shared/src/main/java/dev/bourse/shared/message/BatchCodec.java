@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * Converts batches from and to bytes. The little-endian format has a byte for the kind, a byte for the version, the
- * header, then the columns. docs/protocol/batches.md describes it.
+ * header, then the columns. docs/reference/protocol/batches.md describes it.
  */
 public final class BatchCodec {
     /** The only version that is written and read. */

@@ -14,7 +14,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** Converts batches to the format in docs/protocol/batches.md. */
+/** Converts batches to the format in docs/reference/protocol/batches.md. */
 class BatchCodecTest {
     private static final BatchHeader HEADER = new BatchHeader(3, 7, 9, 11, 13, 15);
 

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** The protocol in {@code docs/protocol/exchange-binary.md}, over real sockets. */
+/** The protocol in {@code docs/reference/protocol/exchange-binary.md}, over real sockets. */
 class BinaryIT extends BinaryVenue {
 
     private static final int SCHEMA = MessageHeaderDecoder.SCHEMA_ID;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What {@code docs/orders.md} describes, over the binary gateway. */
+/** What {@code docs/concepts/orders.md} describes, over the binary gateway. */
 class BinaryOptionsIT extends BinaryVenue {
 
     @Test

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code docs/brokers.md} describes, by REST and WebSocket with the real core. */
+/** What {@code docs/guides/brokers.md} describes, by REST and WebSocket with the real core. */
 class BrokersIT {
     private static final Pattern COMMAND =
             Pattern.compile("(?m)^(?:(?<variable>\\w+)=\\$\\()?(?:login (?<user>\\w+) '(?<password>.*)'"
@@ -48,7 +48,7 @@ class BrokersIT {
         expect(201, gateway.call("POST", "/v1/assets", operator, JsonObject.of("symbol", "USD", "decimals", 2)));
         Map<String, String> variables = new HashMap<>(Map.of("OPERATOR", operator));
         Matcher command = COMMAND.matcher(
-                Files.readString(Path.of(System.getProperty("bourse.root", "../.."), "docs", "brokers.md")));
+                Files.readString(Path.of(System.getProperty("bourse.root", "../.."), "docs", "guides/brokers.md")));
         while (command.find()) {
             if (command.group("user") != null) {
                 variables.put(

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code docs/orders.md} describes, by REST and WebSocket with the real core. */
+/** What {@code docs/concepts/orders.md} describes, by REST and WebSocket with the real core. */
 class OrderOptionsIT {
     @TempDir
     static Path folder;

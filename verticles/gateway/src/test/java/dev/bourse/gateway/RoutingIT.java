@@ -78,9 +78,9 @@ class RoutingIT {
     void theExamplesOfTheDocumentsWork() throws Exception {
         Files.writeString(
                 folder.resolve("prove.py"),
-                DocumentExamples.of("routing.md", "python").getFirst());
-        String script = String.join("", DocumentExamples.of("routing.md", "bash")) + "python3 prove.py\n"
-                + String.join("", DocumentExamples.of("algorithms.md", "bash"));
+                DocumentExamples.of("guides/routing.md", "python").getFirst());
+        String script = String.join("", DocumentExamples.of("guides/routing.md", "bash")) + "python3 prove.py\n"
+                + String.join("", DocumentExamples.of("guides/algorithms.md", "bash"));
         ProcessBuilder shell = new ProcessBuilder("bash", "-ec", script).directory(folder.toFile());
         shell.environment()
                 .putAll(Map.of(

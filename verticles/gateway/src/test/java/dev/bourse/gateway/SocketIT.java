@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The protocol in {@code docs/protocol/exchange-ws.md}, over real sockets. */
+/** The protocol in {@code docs/reference/protocol/exchange-ws.md}, over real sockets. */
 class SocketIT {
     private static final String PATH = "/v1/stream";
 

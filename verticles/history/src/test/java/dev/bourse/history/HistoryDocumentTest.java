@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The examples of {@code docs/history.md}, over one row of each table. */
+/** The examples of {@code docs/guides/history.md}, over one row of each table. */
 class HistoryDocumentTest {
     private static final QueryLimits LIMITS = new QueryLimits(Duration.ofMinutes(5), 256, 1, 1_000);
 
@@ -85,7 +85,7 @@ class HistoryDocumentTest {
     }
 
     static List<String> queries() throws IOException {
-        return DocumentExamples.of("history.md", "sql");
+        return DocumentExamples.of("guides/history.md", "sql");
     }
 
     @ParameterizedTest
@@ -101,7 +101,7 @@ class HistoryDocumentTest {
     @Test
     void theExampleForPandasPrintsTheVolumeOfTheTrade() throws IOException, InterruptedException {
         String output = DocumentExamples.runWithPandas(
-                DocumentExamples.of("history.md", "python").getFirst(), folder);
+                DocumentExamples.of("guides/history.md", "python").getFirst(), folder);
 
         assertThat(output).contains("AERO01").contains("9.0");
     }

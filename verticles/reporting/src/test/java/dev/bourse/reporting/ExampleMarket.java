@@ -14,9 +14,9 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The market of the examples in {@code docs/reports.md}: the stock ACME, traded in cents, with a fee of 10 basis points
- * for takers. Accounts 1 and 2 trade on Monday, 5 January 2026, and accounts 3 and 4 on Tuesday. Two firms follow on
- * Wednesday.
+ * The market of the examples in {@code docs/guides/reports.md}: the stock ACME, traded in cents, with a fee of 10 basis
+ * points for takers. Accounts 1 and 2 trade on Monday, 5 January 2026, and accounts 3 and 4 on Tuesday. Two firms
+ * follow on Wednesday.
  */
 final class ExampleMarket {
     private static final int USD = 1;

@@ -135,9 +135,9 @@ class ReportsIT {
     }
 
     @Test
-    @DisplayName("the examples in docs/reports.md are what an auditor gets")
+    @DisplayName("the examples in docs/guides/reports.md are what an auditor gets")
     void documentation() throws IOException {
-        Path page = Path.of(System.getProperty("bourse.root", "../.."), "docs", "reports.md");
+        Path page = Path.of(System.getProperty("bourse.root", "../.."), "docs", "guides/reports.md");
         String text = Files.readString(page);
         Set<String> formats = new TreeSet<>();
         String current = EXAMPLE.matcher(text).replaceAll(example -> {

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * A user with a verified account and money, created by the calls in docs/protocol/exchange-rest.md.
+ * A user with a verified account and money, created by the calls in docs/reference/protocol/exchange-rest.md.
  *
  * @param user the user name
  */

@@ -153,7 +153,7 @@ public final class ConfigurationService {
             return value.map(given -> key + " is not known"
                     + Spelling.nearest(key, Setting.keys())
                             .map(nearest -> ", did you mean " + nearest + "?")
-                            .orElse(", docs/settings.md lists the settings"));
+                            .orElse(", docs/reference/settings.md lists the settings"));
         }
         return value.flatMap(text -> LocalSettings.refusal(key, text)).map(reason -> key + " " + reason);
     }

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /**
  * The error codes of all APIs, REST and WebSocket, with HTTP status and meaning. The table in
- * {@code docs/protocol/errors.md} is generated from them.
+ * {@code docs/reference/protocol/errors.md} is generated from them.
  */
 public enum ErrorCode {
     // The request does not match the contract.

@@ -1,4 +1,4 @@
-"""Runs one engine for Bourse. docs/protocol/engine.md describes the messages."""
+"""Runs one engine for Bourse. docs/reference/protocol/engine.md describes the messages."""
 
 import json
 import os

@@ -14,7 +14,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Accepts ticks as NDJSON at {@code POST /v1/ticks}, see {@code docs/protocol/http-feed.md}. */
+/** Accepts ticks as NDJSON at {@code POST /v1/ticks}, see {@code docs/reference/protocol/http-feed.md}. */
 public final class HttpFeed extends LiveFeed {
     private static final HostPort ADDRESS = new HostPort("127.0.0.1", 9402);
 

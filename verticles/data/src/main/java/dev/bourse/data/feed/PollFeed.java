@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the URL of a vendor for ticks as NDJSON, see {@code docs/protocol/http-feed.md}. Unchanged content is not sent
- * again, by ETag and Last-Modified. Records with a known sequence are skipped. After failures, the pauses grow.
+ * Polls the URL of a vendor for ticks as NDJSON, see {@code docs/reference/protocol/http-feed.md}. Unchanged content is
+ * not sent again, by ETag and Last-Modified. Records with a known sequence are skipped. After failures, the pauses
+ * grow.
  */
 public final class PollFeed extends LiveFeed {
     private static final Logger LOG = LoggerFactory.getLogger(PollFeed.class);

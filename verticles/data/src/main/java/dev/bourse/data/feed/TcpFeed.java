@@ -19,8 +19,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts ticks of vendors over TCP, see {@code docs/protocol/tcp-feed.md}. If a partition has no room, the feed stops
- * reading from the connection.
+ * Accepts ticks of vendors over TCP, see {@code docs/reference/protocol/tcp-feed.md}. If a partition has no room, the
+ * feed stops reading from the connection.
  */
 public final class TcpFeed extends LiveFeed {
     private static final HostPort ADDRESS = new HostPort("127.0.0.1", 9401);

@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The trades, quotes and books of another venue, see {@code docs/venues.md}. Each data process connects to all markets,
- * and passes on those of its partitions. The position has the last trade and quote of each market, so the next owner
- * continues with exactly those that are not in the log.
+ * The trades, quotes and books of another venue, see {@code docs/guides/venues.md}. Each data process connects to all
+ * markets, and passes on those of its partitions. The position has the last trade and quote of each market, so the next
+ * owner continues with exactly those that are not in the log.
  */
 final class VenueFeed implements Feed {
     /** Each market has a connection, and venues limit those of one address. */

@@ -4,7 +4,7 @@ import dev.bourse.shared.message.TickFlags;
 
 /**
  * What a US trade counts for, by the sale condition tables of the consolidated tape (CTS and UTP). With several
- * conditions, a trade counts only for what all of them allow. docs/ticks.md has the table.
+ * conditions, a trade counts only for what all of them allow. docs/concepts/ticks.md has the table.
  */
 public final class SaleConditions {
     /** The letter of each bit in the masks of AlgoSeek and LEAN, from the lowest on. {@code @} restricts nothing. */

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code docs/orders.md} describes, over FIX with the real core. */
+/** What {@code docs/concepts/orders.md} describes, over FIX with the real core. */
 class OrderExtensionsTest {
     private static final String BUY = "35=D|11=a|44=100|38=10";
     private static final String BRACKET = BUY + "|8022=105|8023=97|8024=96";

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes the steps of parent orders. It has no state, so any gateway can take any step. A slice is stored before it is
- * sent, and only the gateway that has stored it sends it. See {@code docs/decisions/0017-parent-orders.md}.
+ * sent, and only the gateway that has stored it sends it. See {@code docs/internals/decisions/0017-parent-orders.md}.
  */
 final class ParentRunner {
     private static final Logger LOG = LoggerFactory.getLogger(ParentRunner.class);

@@ -1,6 +1,6 @@
 package dev.bourse.reporting.query;
 
-/** The SQL of the reports. docs/reports.md explains the rules. Executions without an order are allocations. */
+/** The SQL of the reports. docs/guides/reports.md explains the rules. Executions without an order are allocations. */
 final class Queries {
     /** Takes the conditions and the limit. */
     static final String TRADES = """

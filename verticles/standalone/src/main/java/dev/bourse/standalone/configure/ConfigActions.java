@@ -78,7 +78,7 @@ final class ConfigActions {
             } else if (Setting.keys().contains(key)) {
                 out.println(key + " is not set, so each process uses its default");
             } else {
-                err.println("bourse: " + key + " is not known, docs/settings.md lists the settings");
+                err.println("bourse: " + key + " is not known, docs/reference/settings.md lists the settings");
                 code = 1;
             }
         }

@@ -28,7 +28,7 @@ public final class ConfigCommand {
             "  --expect=VERSION       changes nothing if the configuration has another version",
             "  --redis.folder=FOLDER  folder of the server that './bourse run' starts, default: data/redis",
             "",
-            "BOURSE_REDIS_URL names another server. docs/configuration.md has examples.");
+            "BOURSE_REDIS_URL names another server. docs/operate/configuration.md has examples.");
 
     private ConfigCommand() {}
 

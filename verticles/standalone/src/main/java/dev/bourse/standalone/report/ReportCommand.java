@@ -32,7 +32,7 @@ public final class ReportCommand {
             "  --user=NAME     user to log in, default: operator",
             "",
             "The password is BOURSE_PASSWORD, or the one of the first operator in .bourse/gateway, or is asked for.",
-            "If BOURSE_TOKEN has an access token, no login is needed. docs/reports.md explains the reports.");
+            "If BOURSE_TOKEN has an access token, no login is needed. docs/guides/reports.md explains the reports.");
 
     private ReportCommand() {}
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** The examples of {@code docs/files.md}, over results in all formats. */
+/** The examples of {@code docs/guides/files.md}, over results in all formats. */
 final class FilesDocumentTest {
     @TempDir
     static Path folder;
@@ -43,7 +43,8 @@ final class FilesDocumentTest {
 
     @Test
     void theQueryForDuckDbFindsTheDays() throws IOException, SQLException {
-        String query = DocumentExamples.of("files.md", "sql").getFirst().replace("'result", "'" + folder + "/result");
+        String query =
+                DocumentExamples.of("guides/files.md", "sql").getFirst().replace("'result", "'" + folder + "/result");
         List<String> days = new ArrayList<>();
 
         try (Connection database = DuckDb.open(64, 1);
@@ -76,7 +77,7 @@ final class FilesDocumentTest {
             """;
 
         String output = DocumentExamples.runWithPandas(
-                String.join("", DocumentExamples.of("files.md", "python")) + comparison, folder);
+                String.join("", DocumentExamples.of("guides/files.md", "python")) + comparison, folder);
 
         assertThat(output).containsPattern("2025-03-05 09:19:00\\+00:00 +1.0").contains("NEW_HIGH");
     }

@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Speaks the protocol of Vert.x's event bus bridge with browsers. It permits only the messages of
- * {@code docs/protocol/browser.md}. Vert.x's own bridge is not used: it puts every browser's address on the event bus,
- * does not limit incoming messages, and writes without back-pressure. Used on the clients' context.
+ * {@code docs/reference/protocol/browser.md}. Vert.x's own bridge is not used: it puts every browser's address on the
+ * event bus, does not limit incoming messages, and writes without back-pressure. Used on the clients' context.
  */
 public final class Bridge {
     private static final Logger LOG = LoggerFactory.getLogger(Bridge.class);

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Accepts and lists news, see {@code docs/news.md}. Used on the clients' context. */
+/** Accepts and lists news, see {@code docs/guides/news.md}. Used on the clients' context. */
 public final class NewsService {
     private static final String BEARER = "Bearer ";
     private static final long AHEAD_MILLIS = 60_000;

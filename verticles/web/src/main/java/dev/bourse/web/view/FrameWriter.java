@@ -5,8 +5,8 @@ import dev.bourse.web.market.SignalLog;
 import dev.bourse.web.view.BrowserClient.ShownChart;
 
 /**
- * Writes the frames of {@code docs/protocol/browser.md} into a buffer that is reused. Writing a frame updates the
- * versions that the client has received. Used by one thread.
+ * Writes the frames of {@code docs/reference/protocol/browser.md} into a buffer that is reused. Writing a frame updates
+ * the versions that the client has received. Used by one thread.
  */
 final class FrameWriter {
     /** Maximum number of signals in a frame for the client's list, and again for its charts. */

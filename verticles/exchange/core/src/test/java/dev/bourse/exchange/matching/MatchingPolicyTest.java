@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@DisplayName("The rules and examples of docs/matching.md")
+@DisplayName("The rules and examples of docs/concepts/matching.md")
 class MatchingPolicyTest {
     private final Trader trader = new Trader();
 
