@@ -3,16 +3,15 @@ import { Chat } from './chat.ts';
 import { systemClock, type Clock } from './clock.ts';
 import { EventStream, type EventStreamListener } from './event-stream.ts';
 import { Firm } from './firm.ts';
-import { followBooks, followEvents, followTrades } from './loops.ts';
+import { followBooks, followEvents, followPatterns, followTrades } from './loops.ts';
 import { MarketStream, type MarketStreamListener } from './market-stream.ts';
 import type { BatchCommand, BatchResult, OrderPreview } from './order-types.ts';
 import { Preferences } from './preferences.ts';
 import type { Portfolio, Position } from './position-types.ts';
-import { PAGE_HEADER, pathOf, Problem, request, type Query } from './request.ts';
+import { PAGE_HEADER, pathOf, Problem, request, type CallOptions, type Query } from './request.ts';
 import { Retry } from './retry.ts';
 import { Session } from './session.ts';
 import { randomId, sign, type Signature } from './signature.ts';
-import { followPatterns } from './subscription.ts';
 import { System } from './system.ts';
 import type {
   AccountEvent,
@@ -33,7 +32,7 @@ export type * from './firm.ts';
 export { LiveBook } from './live-book.ts';
 export type { MarketStream, MarketStreamListener, Wanted } from './market-stream.ts';
 export type * from './order-types.ts';
-export { pathOf, Problem, type Query } from './request.ts';
+export { pathOf, Problem, type CallOptions, type Query } from './request.ts';
 export { randomId } from './signature.ts';
 export type * from './position-types.ts';
 export type * from './system-types.ts';
@@ -56,12 +55,6 @@ export interface Options {
   readonly cookie?: boolean;
   /** Called if the session of a user who signed in by `session.signIn` has ended. */
   readonly ended?: () => void;
-}
-
-export interface CallOptions {
-  /** Whether the call can be sent again if its outcome is unknown. GET calls can. */
-  readonly repeatable?: boolean;
-  readonly signal?: AbortSignal;
 }
 
 /**

@@ -1,5 +1,4 @@
-import type { Bourse, CallOptions } from './bourse.ts';
-import { pathOf } from './request.ts';
+import { pathOf, type Caller, type CallOptions } from './request.ts';
 import { randomId } from './signature.ts';
 
 const ROOMS = '/v1/chat/rooms';
@@ -25,39 +24,39 @@ export interface ChatMessage {
 
 /** The chat of the signed-in user. */
 export class Chat {
-  private readonly bourse: Bourse;
+  private readonly caller: Caller;
 
-  constructor(bourse: Bourse) {
-    this.bourse = bourse;
+  constructor(caller: Caller) {
+    this.caller = caller;
   }
 
   /** The user's rooms. With the version of an earlier answer, it waits up to 10 s for a change. */
   rooms(version?: string, options?: CallOptions): Promise<{ version: string; rooms: readonly ChatRoom[] }> {
-    return this.bourse.call('GET', version === undefined ? ROOMS : pathOf(ROOMS, { version }), undefined, options);
+    return this.caller.call('GET', version === undefined ? ROOMS : pathOf(ROOMS, { version }), undefined, options);
   }
 
   create(name: string): Promise<ChatRoom> {
-    return this.bourse.call('POST', ROOMS, { name });
+    return this.caller.call('POST', ROOMS, { name });
   }
 
   /** The messages after a sequence, oldest first. */
   async messages(room: string, after = 0, options?: CallOptions): Promise<readonly ChatMessage[]> {
     const path = pathOf(inRoom(room, 'messages'), { after });
-    return (await this.bourse.call<{ messages: readonly ChatMessage[] }>('GET', path, undefined, options)).messages;
+    return (await this.caller.call<{ messages: readonly ChatMessage[] }>('GET', path, undefined, options)).messages;
   }
 
   /** Sends a text once, even if the connection breaks. After an error, you can send it again with the same id. */
   send(room: string, text: string, id: string = randomId()): Promise<ChatMessage> {
-    return this.bourse.call('POST', inRoom(room, 'messages'), { id, text }, { repeatable: true });
+    return this.caller.call('POST', inRoom(room, 'messages'), { id, text }, { repeatable: true });
   }
 
   add(room: string, user: string): Promise<ChatRoom> {
-    return this.bourse.call('PUT', inRoom(room, 'members', user), undefined, { repeatable: true });
+    return this.caller.call('PUT', inRoom(room, 'members', user), undefined, { repeatable: true });
   }
 
   /** Removes a member. To leave, remove yourself. */
   remove(room: string, user: string): Promise<ChatRoom> {
-    return this.bourse.call('DELETE', inRoom(room, 'members', user));
+    return this.caller.call('DELETE', inRoom(room, 'members', user));
   }
 }
 

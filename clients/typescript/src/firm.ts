@@ -1,5 +1,4 @@
-import type { Bourse } from './bourse.ts';
-import { pathOf, type Query } from './request.ts';
+import { pathOf, type Caller, type Query } from './request.ts';
 import { randomId } from './signature.ts';
 import type { Side } from './types.ts';
 
@@ -42,15 +41,15 @@ export class Firm {
   /** The account of all further calls and event streams that name none. */
   account: number | undefined;
 
-  private readonly bourse: Bourse;
+  private readonly caller: Caller;
 
-  constructor(bourse: Bourse) {
-    this.bourse = bourse;
+  constructor(caller: Caller) {
+    this.caller = caller;
   }
 
   /** A page of the accounts that the user can read. `query` are the parameters of GET /v1/accounts. */
   async accounts(query: Query = {}): Promise<FirmAccounts> {
-    return this.bourse.call('GET', pathOf('/v1/accounts', query));
+    return this.caller.call('GET', pathOf('/v1/accounts', query));
   }
 
   /** Allocates trades of a block account. Each part is booked once, even if the connection breaks. */
@@ -61,7 +60,7 @@ export class Firm {
     parts: readonly NewAllocation[],
   ): Promise<readonly AllocationResult[]> {
     const body = { account, symbol, side, allocations: parts.map((part) => ({ reference: randomId(), ...part })) };
-    return (await this.bourse.call('POST', '/v1/allocations', body, { repeatable: true })).results;
+    return (await this.caller.call('POST', '/v1/allocations', body, { repeatable: true })).results;
   }
 
   /** Adds the chosen account to the address of a call. */

@@ -1,18 +1,25 @@
-import type { Bourse } from './bourse.ts';
-import type { EventStream } from './event-stream.ts';
+import { ReconnectingChannel, type Message, type OpenChannel } from './channel.ts';
+import type { Clock } from './clock.ts';
+import type { EventStream, EventStreamListener } from './event-stream.ts';
 import { Inbox } from './inbox.ts';
 import { LiveBook } from './live-book.ts';
-import type { MarketStream } from './market-stream.ts';
-import { pathOf, Problem, type Query } from './request.ts';
+import type { MarketStream, MarketStreamListener } from './market-stream.ts';
+import { pathOf, Problem, problemOf, type Caller, type Query } from './request.ts';
 import type { AccountEvent, Level, LevelText, OrderBook, Trade } from './types.ts';
 
-/** With more waiting items, a slow loop reads the rest from the server later. */
+/** With more waiting items, a slow loop reads the rest from the server later, or misses it. */
 const MOST_WAITING = 10_000;
 const PAGE = 1_000;
 
+/** The calls and the streams from which the loops read. */
+interface Source extends Caller {
+  marketStream(listener: MarketStreamListener): MarketStream;
+  eventStream(listener: EventStreamListener): EventStream;
+}
+
 /** Yields each trade once and in order. Trades between two connections come from REST. */
 export async function* followTrades(
-  bourse: Bourse,
+  bourse: Source,
   symbol: string,
   after: string | undefined,
 ): AsyncGenerator<Trade, never> {
@@ -45,7 +52,7 @@ export async function* followTrades(
   }
 }
 
-async function* tradesAfter(bourse: Bourse, symbol: string, after: string): AsyncGenerator<Trade> {
+async function* tradesAfter(bourse: Source, symbol: string, after: string): AsyncGenerator<Trade> {
   for (let last: string | undefined = after; last !== undefined;) {
     const page: readonly Trade[] = await tradesOf(bourse, { symbol, after: last, limit: PAGE });
     yield* page;
@@ -53,12 +60,12 @@ async function* tradesAfter(bourse: Bourse, symbol: string, after: string): Asyn
   }
 }
 
-async function tradesOf(bourse: Bourse, query: Query): Promise<readonly Trade[]> {
+async function tradesOf(bourse: Source, query: Query): Promise<readonly Trade[]> {
   return (await bourse.call<{ trades: readonly Trade[] }>('GET', pathOf('/v1/marketdata/trades', query))).trades;
 }
 
 /** Yields the order book after changes. A new connection first gets the whole book. */
-export async function* followBooks(bourse: Bourse, symbol: string, depth: number): AsyncGenerator<OrderBook, never> {
+export async function* followBooks(bourse: Source, symbol: string, depth: number): AsyncGenerator<OrderBook, never> {
   const inbox = new Inbox<OrderBook>();
   const book = new LiveBook();
   const follow = (): void => {
@@ -92,7 +99,7 @@ function levelsOf(levels: readonly LevelText[]): readonly Level[] {
 }
 
 /** Yields each event of the account once and in order. */
-export async function* followEvents(bourse: Bourse, after: number | undefined): AsyncGenerator<AccountEvent, never> {
+export async function* followEvents(bourse: Source, after: number | undefined): AsyncGenerator<AccountEvent, never> {
   let last = after;
   const inbox = new Inbox<AccountEvent>();
   const stream: EventStream = bourse.eventStream({
@@ -122,6 +129,60 @@ export async function* followEvents(bourse: Bourse, after: number | undefined): 
     }
   } finally {
     stream.stop();
+  }
+}
+
+/** Yields the items of a channel for all symbols that match. A waiting state is replaced by a newer one. */
+export async function* followPatterns(
+  open: OpenChannel,
+  clock: Clock,
+  channel: string,
+  patterns: readonly string[],
+  missed: () => void,
+): AsyncGenerator<Message, never> {
+  const waiting = new Map<unknown, Message>();
+  const keys = new Inbox<unknown>();
+  let wasOpen = false;
+  const add = (item: Message): void => {
+    const key: unknown = channel === 'states' ? item['symbol'] : item;
+    if (!waiting.has(key)) {
+      keys.add(key);
+    }
+    waiting.set(key, item);
+  };
+  const connection: ReconnectingChannel = new ReconnectingChannel(open, clock, {
+    opened: () => {
+      patterns.forEach((symbol) => connection.send({ type: 'subscribe', channel, symbol }));
+      if (wasOpen) {
+        missed();
+      }
+      wasOpen = true;
+    },
+    message: ({ type, problem, symbol, [channel]: items }) => {
+      connection.resetBackoff();
+      if (type === 'problem') {
+        connection.stop();
+        keys.fail(problemOf(problem.status, problem));
+      } else if (type === channel && (channel === 'states' || waiting.size < MOST_WAITING)) {
+        items.forEach((item: Message) => add(symbol === undefined ? item : { symbol, ...item }));
+      } else if (type === channel || type === 'missed') {
+        missed();
+      }
+    },
+    released: () => undefined,
+    idle: () => connection.send({ type: 'ping' }),
+  });
+  connection.start();
+  try {
+    for (;;) {
+      for (const key of await keys.take()) {
+        const item = waiting.get(key) as Message;
+        waiting.delete(key);
+        yield item;
+      }
+    }
+  } finally {
+    connection.stop();
   }
 }
 

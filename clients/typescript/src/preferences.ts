@@ -1,29 +1,29 @@
-import type { Bourse } from './bourse.ts';
+import type { Caller } from './request.ts';
 
 /** The named JSON documents of the signed-in user, such as layouts. The last write of a name wins. */
 export class Preferences {
-  private readonly bourse: Bourse;
+  private readonly caller: Caller;
 
-  constructor(bourse: Bourse) {
-    this.bourse = bourse;
+  constructor(caller: Caller) {
+    this.caller = caller;
   }
 
   async names(): Promise<readonly string[]> {
-    return (await this.bourse.call<{ names: readonly string[] }>('GET', '/v1/preferences')).names;
+    return (await this.caller.call<{ names: readonly string[] }>('GET', '/v1/preferences')).names;
   }
 
   /** Returns a document, or undefined if there is none. The server does not check its form. */
   async get<T = unknown>(name: string): Promise<T | undefined> {
-    const { content } = await this.bourse.call<{ content?: string }>('GET', pathOfName(name));
+    const { content } = await this.caller.call<{ content?: string }>('GET', pathOfName(name));
     return content === undefined ? undefined : (JSON.parse(content) as T);
   }
 
   async put(name: string, document: unknown): Promise<void> {
-    await this.bourse.call('PUT', pathOfName(name), { content: JSON.stringify(document) }, { repeatable: true });
+    await this.caller.call('PUT', pathOfName(name), { content: JSON.stringify(document) }, { repeatable: true });
   }
 
   async delete(name: string): Promise<void> {
-    await this.bourse.call('DELETE', pathOfName(name), undefined, { repeatable: true });
+    await this.caller.call('DELETE', pathOfName(name), undefined, { repeatable: true });
   }
 }
 

@@ -90,3 +90,14 @@ function objectOf(text: string): unknown {
     return undefined;
   }
 }
+
+export interface CallOptions {
+  /** Whether the call can be sent again if its outcome is unknown. GET calls can. */
+  readonly repeatable?: boolean;
+  readonly signal?: AbortSignal;
+}
+
+/** Makes the calls of the API. */
+export interface Caller {
+  call<T = any>(method: string, path: string, body?: unknown, options?: CallOptions): Promise<T>;
+}

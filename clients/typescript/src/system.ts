@@ -1,9 +1,5 @@
-import { pathOf } from './request.ts';
+import { pathOf, type Caller } from './request.ts';
 import type { Breach, HopBursts, Kill, SystemLatency, SystemMap, SystemQueues } from './system-types.ts';
-
-interface Caller {
-  call<T>(method: string, path: string, body?: unknown): Promise<T>;
-}
 
 /** The running system, for operators and auditors. Traders can read the latency. */
 export class System {

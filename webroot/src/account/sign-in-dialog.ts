@@ -2,11 +2,15 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { field } from '../kit/controls.ts';
 import { openDialog } from '../kit/dialog.ts';
 import { toast } from '../kit/toast.ts';
+import { Emitter } from '../kit/value.ts';
 import { configuration } from '../shell/services.ts';
 import { messageOf } from './problem-text.ts';
 import { trading } from './trading.ts';
 
 const { session } = trading;
+
+/** A user asks for the registration. `main.ts` opens it, because it is built on the account and the console. */
+export const registrationWanted = new Emitter<void>();
 
 /** Asks for user and password. The page does not store the password. */
 export function openSignIn(): void {
@@ -40,10 +44,9 @@ export function openSignIn(): void {
 
 /** Opens the registration at the user's next step. */
 export function registrationButton(label: string, before?: () => void): TemplateResult {
-  const open = async (): Promise<void> => {
-    const { openRegistration } = await import('../registration/registration.ts');
+  const open = (): void => {
     before?.();
-    openRegistration();
+    registrationWanted.emit();
   };
   return html`<button type="button" class="button" @click=${open}>${label}</button>`;
 }

@@ -4,7 +4,7 @@ import { closeOn } from '../kit/schedule.ts';
 import { toast } from '../kit/toast.ts';
 import { during } from '../kit/value.ts';
 import { decimalText } from '../market/scaled.ts';
-import { preference } from '../shell/preferences.ts';
+import { preference } from '../account/preferences.ts';
 import { feed } from '../shell/services.ts';
 import { isReached, type Alert, type Prices } from './alert.ts';
 

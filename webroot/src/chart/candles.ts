@@ -13,7 +13,7 @@ import {
 import { formatPlain, scale } from '../format/number.ts';
 import { dateOf } from '../format/time.ts';
 import type { BarChange } from '../frame/bars.ts';
-import type { BarTuple, Period } from '../frame/wire.ts';
+import type { BarTuple } from '../frame/wire.ts';
 import { make } from '../kit/dom.ts';
 import { closeOn } from '../kit/schedule.ts';
 import { palette, translucent } from '../kit/theme.ts';
@@ -21,11 +21,11 @@ import { Value } from '../kit/value.ts';
 import { decimalText } from '../market/scaled.ts';
 import { candleOptions, chartOptions } from './appearance.ts';
 import { barAt, placeOf, snap, timeAt } from './axes.ts';
-import type { ChartData } from './chart-data.ts';
+import type { ChartData, Content } from './chart-data.ts';
 import type { Anchor } from './figure.ts';
 import { LineSet } from './line-set.ts';
 import type { Mark } from './markers.ts';
-import { hasSeconds, isIntraday } from './period.ts';
+import { hasSeconds, isIntraday } from '../frame/period.ts';
 
 /** With more changed bars, it is faster to draw all of them again. */
 const MOST_UPDATES = 20;
@@ -37,13 +37,6 @@ const SHAPES = { up: 'arrowUp', down: 'arrowDown', flat: 'circle' } as const;
 export interface Point {
   readonly x: number;
   readonly y: number;
-}
-
-/** What a chart shows. */
-export interface Content {
-  readonly period: Period;
-  readonly data: ChartData;
-  readonly compared: readonly { readonly symbol: string; readonly data: ChartData }[];
 }
 
 /** Candles and volume on a canvas. Prices become floating point numbers here, because they are positions. */

@@ -1,6 +1,6 @@
 import { decimalsOf } from '../format/number.ts';
 import { BarSeries, type BarChange } from '../frame/bars.ts';
-import type { BarTuple, ChartPart, IndicatorPart } from '../frame/wire.ts';
+import type { BarTuple, ChartPart, IndicatorPart, Period } from '../frame/wire.ts';
 import type { Scale } from '../market/instrument-market.ts';
 import { unitsOf } from '../market/scaled.ts';
 
@@ -135,4 +135,11 @@ export class ChartData {
       ...values,
     ];
   }
+}
+
+/** What a chart shows. */
+export interface Content {
+  readonly period: Period;
+  readonly data: ChartData;
+  readonly compared: readonly { readonly symbol: string; readonly data: ChartData }[];
 }

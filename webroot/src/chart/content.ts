@@ -3,8 +3,7 @@ import type { BarChange } from '../frame/bars.ts';
 import { closeOn } from '../kit/schedule.ts';
 import { server } from '../rest.ts';
 import { feed } from '../shell/services.ts';
-import type { Content } from './candles.ts';
-import { ChartData, type Candle } from './chart-data.ts';
+import { ChartData, type Candle, type Content } from './chart-data.ts';
 import type { Choices } from './choices.ts';
 
 /** Follows the bars of an instrument and of the compared ones. Changes refer to the bars of the first. */

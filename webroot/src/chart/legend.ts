@@ -3,11 +3,11 @@ import { formatCompact, formatPlain, formatScaled } from '../format/number.ts';
 import { dateOf, formatClock, formatDate, formatMinute } from '../format/time.ts';
 import { FIRST_INDICATOR, type BarTuple, type Period } from '../frame/wire.ts';
 import { iconButton } from '../kit/controls.ts';
-import type { Content } from './candles.ts';
+import type { Content } from './chart-data.ts';
 import { titleOf, toggled, type Choices, type Choose } from './choices.ts';
 import { closeAt } from './line-set.ts';
 import { colourOfComparison, decimalsOfLine, linesOf } from './lines.ts';
-import { hasSeconds, isIntraday } from './period.ts';
+import { hasSeconds, isIntraday } from '../frame/period.ts';
 
 /** The values of one bar. Studies and compared instruments can be changed here. */
 export function legend(content: Content, bar: BarTuple | undefined, choices: Choices, choose: Choose): unknown {

@@ -10,8 +10,7 @@ import { formatPlain, scale } from '../format/number.ts';
 import { FIRST_INDICATOR, type BarTuple } from '../frame/wire.ts';
 import type { Palette } from '../kit/theme.ts';
 import { barAt } from './axes.ts';
-import type { Content } from './candles.ts';
-import type { ChartData } from './chart-data.ts';
+import type { ChartData, Content } from './chart-data.ts';
 import { colourOfComparison, decimalsOfLine, linesOf, type Line } from './lines.ts';
 
 /** Height of the candles' pane, in panes of a study. */

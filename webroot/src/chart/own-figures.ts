@@ -5,7 +5,7 @@ import { newClientId } from '../client-id.ts';
 import { isZero } from '../format/decimal.ts';
 import { decimalsOf, formatDecimal, roundDecimal, withoutPadding } from '../format/number.ts';
 import { toast } from '../kit/toast.ts';
-import { preference } from '../shell/preferences.ts';
+import { preference } from '../account/preferences.ts';
 import { figuresOfOrder, type Anchor, type Figure } from './figure.ts';
 
 interface Drawing {

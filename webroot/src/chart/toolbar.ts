@@ -5,7 +5,7 @@ import { openMenu, type MenuItem } from '../kit/menu.ts';
 import { server } from '../rest.ts';
 import { pathOf } from '../../../clients/typescript/src/bourse.ts';
 import { MOST_COMPARED, MOST_STUDIES, PERIODS, STUDIES, toggled, type Choices, type Choose } from './choices.ts';
-import { parsePeriod } from './period.ts';
+import { parsePeriod } from '../frame/period.ts';
 
 export function periodTools({ period }: Choices, choose: Choose): unknown {
   const options = PERIODS.includes(period) ? PERIODS : [...PERIODS, period];

@@ -1,4 +1,4 @@
-import { parsePeriod } from '../chart/period.ts';
+import { parsePeriod } from '../frame/period.ts';
 import type { Period } from '../frame/wire.ts';
 
 /** Instrument and period in the address of the page, such as `#AAPL/5m`. Both are optional. */

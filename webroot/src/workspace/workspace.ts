@@ -1,6 +1,15 @@
-import { createDockview, type DockviewApi, type IDockviewPanel, type SerializedDockview } from 'dockview';
+import {
+  createDockview,
+  type DockviewApi,
+  type DockviewGroupPanel,
+  type IDockviewPanel,
+  type IHeaderActionsRenderer,
+  type ITabRenderer,
+  type IWatermarkRenderer,
+  type SerializedDockview,
+} from 'dockview';
+import { make } from '../kit/dom.ts';
 import { Emitter, Value } from '../kit/value.ts';
-import { emptyWorkspace, groupActions, panelTab } from './group-header.ts';
 import { fromGrid, prune, toGrid, type Layout, type LinkColour, type SavedPanel } from './layout.ts';
 import { OpenPanel, type PanelHost } from './open-panel.ts';
 import type { PanelType } from './panel.ts';
@@ -24,6 +33,7 @@ export class Workspace implements PanelHost {
   constructor(
     private readonly element: HTMLElement,
     readonly types: readonly PanelType[],
+    groupActions: (workspace: Workspace, group: DockviewGroupPanel) => IHeaderActionsRenderer,
   ) {
     this.dock = createDockview(element, {
       theme: { name: 'bourse', className: 'dock', gap: 3 },
@@ -200,4 +210,19 @@ export class Workspace implements PanelHost {
     }
     this.changed();
   }
+}
+
+function panelTab(panel: OpenPanel): ITabRenderer {
+  const element = make('span', 'dock-tab', panel.type.title);
+  return {
+    element,
+    init: ({ api }) => element.addEventListener('auxclick', ({ button }) => button === 1 && api.close()),
+  };
+}
+
+function emptyWorkspace(): IWatermarkRenderer {
+  return {
+    element: make('p', 'nothing', 'This layout is empty. Add a panel with + at the top.'),
+    init: () => undefined,
+  };
 }

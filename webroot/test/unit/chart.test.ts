@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { linesOf } from '../../src/chart/lines.ts';
-import { parsePeriod } from '../../src/chart/period.ts';
+import { parsePeriod } from '../../src/frame/period.ts';
 
 describe('the chart', () => {
   it('writes a period as the server does', () => {

@@ -3,7 +3,7 @@ import { describe, it } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { FakeClock } from '../../../clients/typescript/test/fake-clock.ts';
 import { Value } from '../../src/kit/value.ts';
-import { Preference, type UserCopy } from '../../src/shell/preference.ts';
+import { Preference, type UserCopy } from '../../src/account/preference.ts';
 
 function given(saved: string | undefined, copy: UserCopy<string> | null = null) {
   const clock = new FakeClock();

@@ -1,5 +1,5 @@
 import { Problem, systemClock } from '../../../clients/typescript/src/bourse.ts';
-import { trading } from '../account/trading.ts';
+import { trading } from './trading.ts';
 import { stored } from '../kit/storage.ts';
 import { toast } from '../kit/toast.ts';
 import { Preference, type PreferenceServer, type UserCopy } from './preference.ts';

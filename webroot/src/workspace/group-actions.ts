@@ -1,4 +1,4 @@
-import type { DockviewGroupPanel, IHeaderActionsRenderer, ITabRenderer, IWatermarkRenderer } from 'dockview';
+import type { DockviewGroupPanel, IHeaderActionsRenderer } from 'dockview';
 import { html, nothing, render } from 'lit';
 import { iconButton } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
@@ -16,21 +16,6 @@ const LINK_NAMES: Record<LinkColour, string> = {
   pink: '4 Pink',
   none: 'Not linked',
 };
-
-export function panelTab(panel: OpenPanel): ITabRenderer {
-  const element = make('span', 'dock-tab', panel.type.title);
-  return {
-    element,
-    init: ({ api }) => element.addEventListener('auxclick', ({ button }) => button === 1 && api.close()),
-  };
-}
-
-export function emptyWorkspace(): IWatermarkRenderer {
-  return {
-    element: make('p', 'nothing', 'This layout is empty. Add a panel with + at the top.'),
-    init: () => undefined,
-  };
-}
 
 /** The buttons beside the tabs. They apply to the panel in front. */
 export function groupActions(workspace: Workspace, group: DockviewGroupPanel): IHeaderActionsRenderer {

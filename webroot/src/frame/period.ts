@@ -1,4 +1,4 @@
-import type { Period } from '../frame/wire.ts';
+import type { Period } from './wire.ts';
 
 /** Milliseconds of the clock's units, longest first. */
 const CLOCK = new Map([
