@@ -1,0 +1,51 @@
+/*
+ * The site has all Markdown files of the repository, at the paths that they have there. So one relative link works in
+ * both places. package.json overrides VitePress's Vite 5, which no longer gets security fixes, with Vite 6.
+ */
+import { join } from 'node:path';
+import { defineConfig } from 'vitepress';
+import { DOCS, pageOf, repositoryLinks, writeSources } from './links';
+import { SECTIONS, sidebar } from './sidebar';
+
+export default defineConfig({
+  title: 'Bourse',
+  description: 'An open-source stock exchange and a platform for real-time market analysis',
+  srcDir: '..',
+  srcExclude: ['**/target/**', 'data/**', 'logs/**'],
+  outDir: 'target/site',
+  cacheDir: 'target/cache',
+  rewrites: pageOf,
+  ignoreDeadLinks: 'localhostLinks',
+  buildEnd: ({ outDir }) => writeSources(outDir),
+  markdown: {
+    attrs: { disable: true },
+    // The anchors of GitHub, so that a link to a heading works in both places.
+    anchor: {
+      slugify: (heading) =>
+        heading
+          .toLowerCase()
+          .replace(/[^\p{L}\p{N} _-]/gu, '')
+          .replaceAll(' ', '-'),
+    },
+    config(markdown) {
+      markdown.use(repositoryLinks);
+      // The theme has a style for fenced code only.
+      markdown.core.ruler.push('indented-code', ({ tokens }) => {
+        for (const token of tokens.filter(({ type }) => type === 'code_block')) {
+          token.type = 'fence';
+        }
+      });
+    },
+  },
+  themeConfig: {
+    nav: SECTIONS.map((section) => ({ text: section, link: `/docs/#${section.toLowerCase()}` })),
+    sidebar: sidebar(),
+    outline: [2, 3],
+    search: { provider: 'local', options: { detailedView: true } },
+  },
+  vite: {
+    // Pages outside of this folder would not find its packages.
+    resolve: { alias: [{ find: /^vue(\/server-renderer)?$/, replacement: join(DOCS, 'node_modules/vue$1/index.mjs') }] },
+    build: { chunkSizeWarningLimit: 2000 },
+  },
+});
