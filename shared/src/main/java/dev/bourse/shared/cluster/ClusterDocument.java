@@ -19,15 +19,15 @@ final class ClusterDocument {
 
     static JsonObject self(Member member) {
         return new JsonObject()
-                .put("name", attribute(member, HazelcastConfiguration.NAME))
-                .put("node", attribute(member, HazelcastConfiguration.NODE))
-                .put("version", attribute(member, HazelcastConfiguration.VERSION))
-                .put("process", number(member, HazelcastConfiguration.PROCESS));
+                .put("name", attribute(member, ClusterNames.NAME))
+                .put("node", attribute(member, ClusterNames.NODE))
+                .put("version", attribute(member, ClusterNames.VERSION))
+                .put("process", number(member, ClusterNames.PROCESS));
     }
 
     static JsonObject member(Member member, JsonObject report, long nowMillis) {
         JsonArray groups = new JsonArray();
-        for (String group : attribute(member, HazelcastConfiguration.GROUPS).split(",")) {
+        for (String group : attribute(member, ClusterNames.GROUPS).split(",")) {
             groups.add(group);
         }
         JsonObject held = new JsonObject();
@@ -39,7 +39,7 @@ final class ClusterDocument {
                         member.getAddress().getHost() + ":"
                                 + member.getAddress().getPort())
                 .put("groups", groups)
-                .put("uptimeMillis", Math.max(0, nowMillis - number(member, HazelcastConfiguration.STARTED)))
+                .put("uptimeMillis", Math.max(0, nowMillis - number(member, ClusterNames.STARTED)))
                 .put("silent", report.isEmpty())
                 .put("held", held);
     }
@@ -115,7 +115,7 @@ final class ClusterDocument {
 
     /** Whether a member runs a group that owns partitions. */
     static boolean ownsPartitions(Member member) {
-        return Arrays.stream(attribute(member, HazelcastConfiguration.GROUPS).split(","))
+        return Arrays.stream(attribute(member, ClusterNames.GROUPS).split(","))
                 .anyMatch(GROUPS::contains);
     }
 

@@ -120,7 +120,7 @@ public final class ClusterRegistry {
     }
 
     private Future<JsonObject> report(Member member) {
-        String address = ADDRESS + member.getAttribute(HazelcastConfiguration.NODE);
+        String address = ADDRESS + member.getAttribute(ClusterNames.NODE);
         return node.vertx()
                 .eventBus()
                 .<JsonObject>request(address, new JsonObject(), new DeliveryOptions().setSendTimeout(TIMEOUT_MILLIS))
@@ -142,7 +142,7 @@ public final class ClusterRegistry {
         JsonArray described = new JsonArray();
         for (int i = 0; i < members.size(); i++) {
             Member member = members.get(i);
-            names.put(attribute(member, HazelcastConfiguration.NODE), attribute(member, HazelcastConfiguration.NAME));
+            names.put(attribute(member, ClusterNames.NODE), attribute(member, ClusterNames.NAME));
             described.add(
                     ClusterDocument.member(member, reports.get(i), node.clock().millis()));
         }

@@ -76,7 +76,7 @@ final class ColdStart {
 
     private Void deleteOfFormerMembers(List<Path> files) throws IOException {
         List<String> members = node.hazelcast().getCluster().getMembers().stream()
-                .map(member -> member.getAttribute(HazelcastConfiguration.NAME))
+                .map(member -> member.getAttribute(ClusterNames.NAME))
                 .toList();
         for (Path file : files) {
             if (!members.contains(URLDecoder.decode(file.getFileName().toString(), StandardCharsets.UTF_8))) {
@@ -89,7 +89,7 @@ final class ColdStart {
     /** Leases show a working cluster, too, even if it has lost the other entry or has started without folders. */
     private boolean hasEnded() {
         return progress.containsKey(ENDED)
-                || !node.hazelcast().getMap(HazelcastConfiguration.LEASES).isEmpty();
+                || !node.hazelcast().getMap(ClusterNames.LEASES).isEmpty();
     }
 
     /** Returns whether the loading has ended. */

@@ -19,30 +19,8 @@ import dev.bourse.shared.time.Clock;
 
 /** Creates Hazelcast's configuration from {@code cluster.xml} and the options of the cluster. */
 final class HazelcastConfiguration {
-    /** Member attribute: the groups of the process, with commas between them. */
-    static final String GROUPS = "bourse.groups";
-    /**
-     * Member attribute: the unique id of the process, which identifies the owner of a lease. Vert.x uses the same
-     * attribute.
-     */
-    static final String NODE = "__vertx.nodeId";
-    /** Member attribute: the name of the process. */
-    static final String NAME = "bourse.name";
-    /** Member attribute: the version of Bourse. */
-    static final String VERSION = "bourse.version";
-    /** Member attribute: the process id. */
-    static final String PROCESS = "bourse.process";
-    /** Member attribute: the start time of the process, in milliseconds since 1970. */
-    static final String STARTED = "bourse.started";
-
-    /** The map of the partitions' leases. */
-    static final String LEASES = "bourse.leases";
-
     /** Prefix of Bourse's maps. The other maps belong to Vert.x. */
     private static final String PREFIX = "bourse.";
-
-    /** Name of the split-brain protection. */
-    static final String QUORUM = "bourse-minimum";
 
     /** First port to try for Management Center. */
     private static final int CLIENT_PORT = 5801;
@@ -86,12 +64,12 @@ final class HazelcastConfiguration {
             keepHighest(config);
         }
         config.getMemberAttributeConfig()
-                .setAttribute(GROUPS, String.join(",", identity.groups()))
-                .setAttribute(NODE, identity.node())
-                .setAttribute(NAME, identity.name())
-                .setAttribute(VERSION, identity.version())
-                .setAttribute(PROCESS, String.valueOf(ProcessHandle.current().pid()))
-                .setAttribute(STARTED, String.valueOf(Clock.SYSTEM.millis()));
+                .setAttribute(ClusterNames.GROUPS, String.join(",", identity.groups()))
+                .setAttribute(ClusterNames.NODE, identity.node())
+                .setAttribute(ClusterNames.NAME, identity.name())
+                .setAttribute(ClusterNames.VERSION, identity.version())
+                .setAttribute(ClusterNames.PROCESS, String.valueOf(ProcessHandle.current().pid()))
+                .setAttribute(ClusterNames.STARTED, String.valueOf(Clock.SYSTEM.millis()));
         return config;
     }
 
@@ -155,8 +133,8 @@ final class HazelcastConfiguration {
         // A lease whose last change is lost is acquired again with a higher epoch, so its copies are asynchronous.
         // After a death, synchronous copies would wait for the dead process.
         config.getMapConfigs()
-                .forEach((name, map) -> map.setBackupCount(name.equals(LEASES) ? 0 : backups.count())
-                        .setAsyncBackupCount(name.equals(LEASES) ? backups.count() : 0));
+                .forEach((name, map) -> map.setBackupCount(name.equals(ClusterNames.LEASES) ? 0 : backups.count())
+                        .setAsyncBackupCount(name.equals(ClusterNames.LEASES) ? backups.count() : 0));
         // These copies are asynchronous too, because each process restores its own entries if they are lost.
         config.getMultiMapConfigs()
                 .values()
@@ -181,13 +159,13 @@ final class HazelcastConfiguration {
                     new HazelcastProperties(config).getMillis(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS));
             // Hazelcast requires a number of 2 or more, but ignores it if there is a function.
             config.addSplitBrainProtectionConfig(
-                    new SplitBrainProtectionConfig(QUORUM, true, Math.max(2, quorumCheck.minimum()))
+                    new SplitBrainProtectionConfig(ClusterNames.QUORUM, true, Math.max(2, quorumCheck.minimum()))
                             .setFunctionImplementation(members -> pauseDetector.isActive(Quorum.now())
                                     && quorumCheck.isMet(Quorum.countedMembers(members), Quorum.now()))
                             .setProtectOn(SplitBrainProtectionOn.WRITE));
             config.getMapConfigs().values().stream()
                     .filter(map -> map.getName().startsWith(PREFIX))
-                    .forEach(map -> map.setSplitBrainProtectionName(QUORUM));
+                    .forEach(map -> map.setSplitBrainProtectionName(ClusterNames.QUORUM));
         }
     }
 

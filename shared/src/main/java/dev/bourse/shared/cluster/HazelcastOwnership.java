@@ -70,7 +70,7 @@ final class HazelcastOwnership implements Ownership {
         this.partitions = partitions;
         this.telemetry = telemetry;
         this.clock = clock;
-        this.leases = hazelcast.getMap(HazelcastConfiguration.LEASES);
+        this.leases = hazelcast.getMap(ClusterNames.LEASES);
         this.participantMap = hazelcast.getMap("bourse.participants");
         this.participants = new MapMirror<>(vertx, participantMap, (key, before, after) -> checkAll());
         this.leaseMirror = new MapMirror<>(vertx, leases, this::leaseChanged);
@@ -89,8 +89,8 @@ final class HazelcastOwnership implements Ownership {
 
             @Override
             public void memberRemoved(MembershipEvent event) {
-                String nodeId = event.getMember().getAttribute(HazelcastConfiguration.NODE);
-                String name = event.getMember().getAttribute(HazelcastConfiguration.NAME);
+                String nodeId = event.getMember().getAttribute(ClusterNames.NODE);
+                String name = event.getMember().getAttribute(ClusterNames.NAME);
                 if (nodeId != null && name != null) {
                     failovers.memberLeft(nodeId, name, clock.millis());
                 }
@@ -220,7 +220,7 @@ final class HazelcastOwnership implements Ownership {
 
     private void membersChanged() {
         members.update(hazelcast.getCluster().getMembers().stream()
-                .map((Member member) -> member.getAttribute(HazelcastConfiguration.NODE))
+                .map((Member member) -> member.getAttribute(ClusterNames.NODE))
                 .filter(Objects::nonNull)
                 .toList());
         checkAll();

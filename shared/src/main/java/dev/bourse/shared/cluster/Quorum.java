@@ -150,7 +150,7 @@ final class Quorum {
         return members.stream()
                 .filter(member -> !member.isLiteMember())
                 .map(member -> Objects.requireNonNullElse(
-                        member.getAttribute(HazelcastConfiguration.NODE),
+                        member.getAttribute(ClusterNames.NODE),
                         member.getUuid().toString()))
                 .toList();
     }

@@ -86,7 +86,7 @@ final class VertxCluster extends HazelcastClusterManager {
     @Override
     public void join(Completable<Void> joined) {
         subscriptions.start();
-        String node = hazelcast.getCluster().getLocalMember().getAttribute(HazelcastConfiguration.NODE);
+        String node = hazelcast.getCluster().getLocalMember().getAttribute(ClusterNames.NODE);
         nodes.addEntryListener((EntryRemovedListener<String, Object>) removed -> restoreNode(), node, false);
         Objects.requireNonNull(vertx).setPeriodic(CHECK_MILLIS, timer -> cleanUp());
         super.join(joined);
@@ -159,7 +159,7 @@ final class VertxCluster extends HazelcastClusterManager {
 
     @Override
     public void memberAdded(MembershipEvent event) {
-        String node = event.getMember().getAttribute(HazelcastConfiguration.NODE);
+        String node = event.getMember().getAttribute(ClusterNames.NODE);
         if (node != null) {
             super.memberAdded(event);
             if (subscriptions.memberJoined(node)) {
@@ -170,7 +170,7 @@ final class VertxCluster extends HazelcastClusterManager {
 
     @Override
     public void memberRemoved(MembershipEvent event) {
-        String node = event.getMember().getAttribute(HazelcastConfiguration.NODE);
+        String node = event.getMember().getAttribute(ClusterNames.NODE);
         if (node != null && isActive()) {
             subscriptions.memberLeft(node);
             cleanUpLater();
@@ -267,7 +267,7 @@ final class VertxCluster extends HazelcastClusterManager {
     private boolean isAbsent(String node) {
         Set<Member> members = hazelcast.getCluster().getMembers();
         return !members.isEmpty()
-                && members.stream().noneMatch(member -> node.equals(member.getAttribute(HazelcastConfiguration.NODE)));
+                && members.stream().noneMatch(member -> node.equals(member.getAttribute(ClusterNames.NODE)));
     }
 
     private Future<Void> blocking(Runnable action) {

@@ -70,7 +70,7 @@ class ClusterMinimumIT {
                     () -> first.node()
                             .hazelcast()
                             .getSplitBrainProtectionService()
-                            .getSplitBrainProtection(HazelcastConfiguration.QUORUM)
+                            .getSplitBrainProtection(ClusterNames.QUORUM)
                             .hasMinimumSize());
 
             Future<?> refused = log.append(7, 1, List.of(entry(2)), Optional.empty());

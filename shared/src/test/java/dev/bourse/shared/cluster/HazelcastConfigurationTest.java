@@ -97,7 +97,7 @@ class HazelcastConfigurationTest {
                     .as(map)
                     .isEqualTo(HighestMergePolicy.class.getName());
         }
-        assertThat(config.getSplitBrainProtectionConfig(HazelcastConfiguration.QUORUM)
+        assertThat(config.getSplitBrainProtectionConfig(ClusterNames.QUORUM)
                         .getMinimumClusterSize())
                 .isEqualTo(3);
     }
@@ -139,13 +139,13 @@ class HazelcastConfigurationTest {
     @Test
     void membersHaveAttributesThatIdentifyThem() {
         assertThat(config(Map.of()).getMemberAttributeConfig().getAttributes())
-                .containsEntry(HazelcastConfiguration.NAME, "name")
-                .containsEntry(HazelcastConfiguration.GROUPS, "state")
+                .containsEntry(ClusterNames.NAME, "name")
+                .containsEntry(ClusterNames.GROUPS, "state")
                 .containsEntry(
-                        HazelcastConfiguration.PROCESS,
+                        ClusterNames.PROCESS,
                         Optional.of(ProcessHandle.current().pid())
                                 .map(String::valueOf)
                                 .orElseThrow())
-                .containsKey(HazelcastConfiguration.STARTED);
+                .containsKey(ClusterNames.STARTED);
     }
 }

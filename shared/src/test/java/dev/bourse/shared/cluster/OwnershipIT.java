@@ -151,7 +151,7 @@ class OwnershipIT {
     }
 
     private static String id(TestNode node) {
-        return node.node().hazelcast().getCluster().getLocalMember().getAttribute(HazelcastConfiguration.NODE);
+        return node.node().hazelcast().getCluster().getLocalMember().getAttribute(ClusterNames.NODE);
     }
 
     private static Set<Integer> held(TestNode node) {

@@ -134,7 +134,7 @@ public final class TestNode implements AutoCloseable {
     }
 
     private String id() {
-        return node().hazelcast().getCluster().getLocalMember().getAttribute(HazelcastConfiguration.NODE);
+        return node().hazelcast().getCluster().getLocalMember().getAttribute(ClusterNames.NODE);
     }
 
     /** Waits for a status of a check. It follows the members and the partitions with a delay. */
