@@ -14,11 +14,11 @@
     <module>build/style</module>
     <module>build/jars</module>
     <module>launcher</module>
-    <module>shared</module>
-    <module>servers</module>
-    <module>database</module>
-    <module>tables</module>
-    <module>onnx</module>
+    <module>shared/market</module>
+    <module>shared/platform</module>
+    <module>shared/servers</module>
+    <module>shared/database</module>
+    <module>shared/tables</module>
     <module>clients/java</module>
     <module>chaos/venues</module>
     <module>verticles/data</module>
@@ -137,13 +137,13 @@
         <scope>import</scope>
       </dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-launcher</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-shared</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-shared</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-platform</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-platform</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-market</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-servers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-database</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-tables</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-backtest</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-onnx</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-data</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-state</artifactId><version>${project.version}</version></dependency>

@@ -15,7 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-shared</artifactId>
+      <artifactId>bourse-market</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>

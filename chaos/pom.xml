@@ -47,7 +47,7 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-shared</artifactId>
+      <artifactId>bourse-platform</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -35,7 +35,11 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-shared</artifactId>
+      <artifactId>bourse-market</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-platform</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
@@ -52,10 +56,6 @@
     <dependency>
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-tables</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.bourse</groupId>
-      <artifactId>bourse-onnx</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>

@@ -22,7 +22,6 @@
     <dependency><groupId>dev.bourse</groupId><artifactId>bourse-style</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.bourse</groupId><artifactId>bourse-jars</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.bourse</groupId><artifactId>bourse-launcher</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.bourse</groupId><artifactId>bourse-onnx</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.bourse</groupId><artifactId>bourse-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.bourse</groupId><artifactId>bourse-standalone</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.bourse</groupId><artifactId>bourse-chaos</artifactId><scope>test</scope></dependency>

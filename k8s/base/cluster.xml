@@ -74,12 +74,12 @@
     <backup-count>0</backup-count>
     <async-backup-count>1</async-backup-count>
     <per-entry-stats-enabled>true</per-entry-stats-enabled>
-    <merge-policy batch-size="100">dev.bourse.shared.cluster.HighestMergePolicy</merge-policy>
+    <merge-policy batch-size="100">dev.bourse.platform.cluster.ownership.HighestMergePolicy</merge-policy>
   </map>
   <map name="bourse.counters">
     <backup-count>1</backup-count>
     <per-entry-stats-enabled>true</per-entry-stats-enabled>
-    <merge-policy batch-size="100">dev.bourse.shared.cluster.HighestMergePolicy</merge-policy>
+    <merge-policy batch-size="100">dev.bourse.platform.cluster.ownership.HighestMergePolicy</merge-policy>
   </map>
 
   <!-- Bourse: logs and checkpoints, from which the next owner of a partition continues. They are stored as objects, so

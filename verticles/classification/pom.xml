@@ -24,13 +24,11 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-shared</artifactId>
+      <artifactId>bourse-platform</artifactId>
     </dependency>
-    <!-- Found by the service loader. It runs the models of engines in the registry. -->
     <dependency>
-      <groupId>dev.bourse</groupId>
-      <artifactId>bourse-onnx</artifactId>
-      <scope>runtime</scope>
+      <groupId>com.microsoft.onnxruntime</groupId>
+      <artifactId>onnxruntime</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
@@ -39,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-shared</artifactId>
+      <artifactId>bourse-platform</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -24,7 +24,7 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-shared</artifactId>
+      <artifactId>bourse-platform</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
@@ -45,7 +45,7 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-shared</artifactId>
+      <artifactId>bourse-platform</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -30,7 +30,7 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-shared</artifactId>
+      <artifactId>bourse-platform</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
@@ -86,7 +86,7 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-shared</artifactId>
+      <artifactId>bourse-platform</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -24,11 +24,11 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-shared</artifactId>
+      <artifactId>bourse-platform</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-shared</artifactId>
+      <artifactId>bourse-platform</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

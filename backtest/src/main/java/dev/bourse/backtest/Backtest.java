@@ -1,9 +1,9 @@
 package dev.bourse.backtest;
 
 import dev.bourse.backtest.TradingStrategy.Instruction;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.TickFlags;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.bourse.backtest;
 
-import dev.bourse.shared.message.Signal;
+import dev.bourse.market.message.Signal;
 import java.math.BigDecimal;
 
 /** Receives what happens in a backtest, in the order of time. Times are milliseconds since 1970. */

@@ -1,6 +1,6 @@
 package dev.bourse.backtest;
 
-import dev.bourse.shared.calendar.TradingCalendar;
+import dev.bourse.market.calendar.TradingCalendar;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.bourse.backtest;
 
-import dev.bourse.shared.message.Signal;
+import dev.bourse.market.message.Signal;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;

@@ -12,7 +12,7 @@ import dev.bourse.exchange.protocol.SetCalendarDecoder;
 import dev.bourse.exchange.protocol.TransitionScheduledDecoder;
 import dev.bourse.exchange.schedule.SchedulePlanner;
 import dev.bourse.exchange.session.Messages;
-import dev.bourse.shared.calendar.TradingCalendar;
+import dev.bourse.market.calendar.TradingCalendar;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

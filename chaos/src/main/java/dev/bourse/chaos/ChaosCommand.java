@@ -1,8 +1,8 @@
 package dev.bourse.chaos;
 
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.telemetry.Logging;
-import dev.bourse.shared.telemetry.LoggingOptions;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.telemetry.Logging;
+import dev.bourse.platform.telemetry.LoggingOptions;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;

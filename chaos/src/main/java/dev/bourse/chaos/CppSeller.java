@@ -1,7 +1,7 @@
 package dev.bourse.chaos;
 
-import dev.bourse.shared.process.ChildProcess;
-import dev.bourse.shared.process.Program;
+import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;

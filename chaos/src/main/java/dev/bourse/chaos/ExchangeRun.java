@@ -7,7 +7,7 @@ import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.output.OutputSource;
 import dev.bourse.exchange.sequencer.NodeOptions;
-import dev.bourse.shared.process.FreePorts;
+import dev.bourse.platform.process.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.bourse.chaos;
 
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalTime;

@@ -1,16 +1,16 @@
 package dev.bourse.chaos;
 
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.log.LogSlice;
-import dev.bourse.shared.message.Batch;
-import dev.bourse.shared.message.BatchCodec;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.SignalBatch;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.StateColumns;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Batch;
+import dev.bourse.market.message.BatchCodec;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateColumns;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.log.LogSlice;
 import dev.bourse.standalone.analyse.SignalRow;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;

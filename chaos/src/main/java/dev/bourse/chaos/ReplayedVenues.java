@@ -3,7 +3,7 @@ package dev.bourse.chaos;
 import dev.bourse.chaos.venue.Dialect;
 import dev.bourse.chaos.venue.ReplayVenue;
 import dev.bourse.chaos.venue.Tape;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;

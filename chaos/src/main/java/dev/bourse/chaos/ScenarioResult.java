@@ -1,6 +1,6 @@
 package dev.bourse.chaos;
 
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.instrument.Instrument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.bourse.chaos;
 
-import dev.bourse.shared.cluster.ClusterOptions;
-import dev.bourse.shared.cluster.Membership;
-import dev.bourse.shared.cluster.ProcessIdentity;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.process.FreePorts;
-import dev.bourse.shared.telemetry.PrometheusTelemetry;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.cluster.ClusterOptions;
+import dev.bourse.platform.cluster.Membership;
+import dev.bourse.platform.cluster.member.ProcessIdentity;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.telemetry.PrometheusTelemetry;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.ArrayList;

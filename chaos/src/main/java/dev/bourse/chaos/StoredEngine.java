@@ -2,8 +2,8 @@ package dev.bourse.chaos;
 
 import dev.bourse.classification.python.PythonOptions;
 import dev.bourse.classification.registry.EngineCommand;
+import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedRedis;
-import dev.bourse.shared.process.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

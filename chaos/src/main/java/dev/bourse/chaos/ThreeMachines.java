@@ -1,6 +1,6 @@
 package dev.bourse.chaos;
 
-import dev.bourse.shared.process.Program;
+import dev.bourse.platform.process.Program;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -1,6 +1,6 @@
 package dev.bourse.chaos;
 
-import dev.bourse.shared.instrument.Decimals;
+import dev.bourse.market.instrument.Decimals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

@@ -3,7 +3,7 @@ package dev.bourse.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.bourse.shared.process.GroupJars;
+import dev.bourse.platform.process.GroupJars;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,14 +2,14 @@ package dev.bourse.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.log.LogEntry;
-import dev.bourse.shared.message.BatchCodec;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.SignalBatch;
+import dev.bourse.market.message.BatchCodec;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.log.LogEntry;
 import dev.bourse.standalone.analyse.SignalRow;
 import java.util.List;
 import java.util.Optional;

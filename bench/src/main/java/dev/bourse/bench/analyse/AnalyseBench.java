@@ -1,7 +1,7 @@
 package dev.bourse.bench.analyse;
 
 import dev.bourse.bench.process.ChildJvm;
-import dev.bourse.shared.process.GroupJars;
+import dev.bourse.platform.process.GroupJars;
 import dev.bourse.standalone.analyse.AnalyseCommand;
 import dev.bourse.tables.DuckDb;
 import java.io.IOException;

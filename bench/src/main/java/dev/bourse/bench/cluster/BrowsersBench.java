@@ -3,7 +3,7 @@ package dev.bourse.bench.cluster;
 import static dev.bourse.bench.cluster.ClusterBench.option;
 
 import dev.bourse.bench.process.ChildJvm;
-import dev.bourse.shared.process.FreePorts;
+import dev.bourse.platform.process.FreePorts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.bourse.bench.cluster;
 
 import dev.bourse.bench.process.ChildJvm;
 import dev.bourse.classification.ClassificationApplication;
+import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedRedis;
-import dev.bourse.shared.process.FreePorts;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;

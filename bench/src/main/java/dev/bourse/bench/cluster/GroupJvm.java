@@ -1,7 +1,7 @@
 package dev.bourse.bench.cluster;
 
 import dev.bourse.bench.process.ChildJvm;
-import dev.bourse.shared.process.FreePorts;
+import dev.bourse.platform.process.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -2,7 +2,7 @@ package dev.bourse.bench.cluster;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.json.JsonObject;
 import java.io.EOFException;
 import java.io.IOException;

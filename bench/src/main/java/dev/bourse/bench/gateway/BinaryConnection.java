@@ -13,7 +13,7 @@ import dev.bourse.client.protocol.RejectedDecoder;
 import dev.bourse.client.protocol.Side;
 import dev.bourse.client.protocol.SubscribeEncoder;
 import dev.bourse.exchange.client.AnswerListener;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

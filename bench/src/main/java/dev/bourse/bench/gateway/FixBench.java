@@ -2,7 +2,7 @@ package dev.bourse.bench.gateway;
 
 import dev.bourse.bench.gateway.OrderRequests.Trader;
 import dev.bourse.bench.process.ChildJvm;
-import dev.bourse.shared.access.Secret;
+import dev.bourse.platform.access.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import dev.bourse.bench.gateway.OrderRequests.Trader;
 import dev.bourse.exchange.client.AnswerListener;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.FixFrames;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.FixFramer;
 import dev.bourse.fix.message.FixFrames;
 import dev.bourse.fix.session.SessionEngine;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

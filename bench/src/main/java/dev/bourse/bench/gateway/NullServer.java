@@ -1,10 +1,10 @@
 package dev.bourse.bench.gateway;
 
 import dev.bourse.gateway.rest.GatewayApi;
-import dev.bourse.shared.http.Contract;
-import dev.bourse.shared.http.ContractRouter;
-import dev.bourse.shared.http.Reply;
-import dev.bourse.shared.http.Requests;
+import dev.bourse.platform.http.Contract;
+import dev.bourse.platform.http.ContractRouter;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.Requests;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;

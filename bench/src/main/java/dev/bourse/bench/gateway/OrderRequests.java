@@ -1,8 +1,8 @@
 package dev.bourse.bench.gateway;
 
 import dev.bourse.gateway.identity.Signatures;
-import dev.bourse.shared.access.Secret;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.access.Secret;
+import dev.bourse.platform.time.Clock;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;

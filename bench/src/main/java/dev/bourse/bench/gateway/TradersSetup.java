@@ -1,7 +1,7 @@
 package dev.bourse.bench.gateway;
 
 import dev.bourse.bench.gateway.OrderRequests.Trader;
-import dev.bourse.shared.access.Secret;
+import dev.bourse.platform.access.Secret;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;

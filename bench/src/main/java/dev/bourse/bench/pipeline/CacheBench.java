@@ -1,7 +1,7 @@
 package dev.bourse.bench.pipeline;
 
+import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedRedis;
-import dev.bourse.shared.process.FreePorts;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package dev.bourse.bench.pipeline;
 
-import dev.bourse.shared.bus.BatchSender;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.message.TickBatch;
-import dev.bourse.shared.message.TickBatchBuilder;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.market.message.TickBatchBuilder;
+import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.bus.BatchSender;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Node;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;

@@ -1,8 +1,8 @@
 package dev.bourse.bench.pipeline;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.TickFlags;
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;
 import java.util.Random;

@@ -1,8 +1,8 @@
 package dev.bourse.bench.pipeline;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.indicator.Indicator;
-import dev.bourse.shared.indicator.IndicatorCalculator;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.indicator.Indicator;
+import dev.bourse.market.indicator.IndicatorCalculator;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;

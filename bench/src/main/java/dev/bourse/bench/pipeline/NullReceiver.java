@@ -1,10 +1,10 @@
 package dev.bourse.bench.pipeline;
 
-import dev.bourse.shared.bus.BatchReceiver;
-import dev.bourse.shared.bus.FlowCounters;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.flow.InboundSequence;
-import dev.bourse.shared.message.Batch;
+import dev.bourse.market.message.Batch;
+import dev.bourse.platform.bus.BatchReceiver;
+import dev.bourse.platform.bus.FlowCounters;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.flow.InboundSequence;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.concurrent.atomic.LongAdder;

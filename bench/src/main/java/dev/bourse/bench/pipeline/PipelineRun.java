@@ -2,11 +2,11 @@ package dev.bourse.bench.pipeline;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.bourse.classification.ClassificationGroup;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.message.SignalBatch;
-import dev.bourse.shared.telemetry.PrometheusTelemetry;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.state.StateGroup;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,11 +1,11 @@
 package dev.bourse.bench.pipeline;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.TickBatch;
-import dev.bourse.shared.message.TickBatchBuilder;
-import dev.bourse.shared.message.TickFlags;
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.market.message.TickBatchBuilder;
+import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.instrument.TickOutcome;

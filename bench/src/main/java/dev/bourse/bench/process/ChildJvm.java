@@ -1,7 +1,7 @@
 package dev.bourse.bench.process;
 
-import dev.bourse.shared.process.ChildProcess;
-import dev.bourse.shared.process.JavaCommand;
+import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.JavaCommand;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;

@@ -46,9 +46,9 @@ final class ArchitectureRules {
             "java.net.InetAddress",
             "java.net.UnknownHostException");
     /** Types whose random number generator only returns a given seed. */
-    private static final Set<String> SEEDED = Set.of("dev.bourse.shared.access.SigningKey");
+    private static final Set<String> SEEDED = Set.of("dev.bourse.platform.access.SigningKey");
 
-    /** The groups of processes. Each may depend on {@code shared}, but not on another group. */
+    /** The groups of processes. Each may depend on {@code platform}, but not on another group. */
     private static final List<String> GROUPS = List.of(
             "data",
             "state",
@@ -172,7 +172,7 @@ final class ArchitectureRules {
     ArchRule onlyChildProcessStartsProcesses() {
         return noClasses()
                 .that()
-                .doNotHaveFullyQualifiedName(root + ".shared.process.ChildProcess")
+                .doNotHaveFullyQualifiedName(root + ".platform.process.ChildProcess")
                 .should(accessTargetWhere(ForbiddenCalls.START_A_PROCESS))
                 .because("all child processes start in one way");
     }
@@ -226,7 +226,7 @@ final class ArchitectureRules {
         String[] all = GROUPS.stream().map(group -> root + "." + group + "..").toArray(String[]::new);
         return noClasses()
                 .that()
-                .resideInAnyPackage(root + ".shared..", root + ".launcher..")
+                .resideInAnyPackage(root + ".market..", root + ".platform..", root + ".launcher..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(all)
@@ -236,13 +236,13 @@ final class ArchitectureRules {
     }
 
     /**
-     * A group depends on {@code shared}, {@code launcher}, {@code database}, {@code tables} and, for some groups, the
+     * A group depends on {@code platform}, {@code launcher}, {@code database}, {@code tables} and, for some groups, the
      * client of the exchange. Only {@code standalone}, {@code bench} and {@code chaos} may depend on several groups.
      */
     ArchRule groupDependsOnSharedOnly(String group) {
         List<String> allowed = new ArrayList<>(List.of(
                 root + "." + group + "..",
-                root + ".shared..",
+                root + ".market..", root + ".platform..",
                 root + ".launcher..",
                 root + ".database..",
                 root + ".tables.."));

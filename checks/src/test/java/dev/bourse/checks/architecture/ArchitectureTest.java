@@ -34,11 +34,11 @@ class ArchitectureTest {
     @Test
     void theRulesCoverAllModulesAndManyCorePackages() {
         assertThat(packages().stream().map(name -> name.split("\\.")[0]))
-                .contains("launcher", "shared", "data", "state", "exchange", "bench");
+                .contains("launcher", "platform", "market", "data", "state", "exchange", "bench");
         assertThat(packages().stream().filter(name -> !Packages.isWiring(name)))
                 .contains(
-                        "shared.flow",
-                        "shared.message",
+                        "platform.flow",
+                        "market.message",
                         "data.format",
                         "state.bar",
                         "exchange.matching",
@@ -47,14 +47,14 @@ class ArchitectureTest {
         assertThat(Packages.WIRING_IN_CORE).allMatch(CLASSES::contain);
     }
 
-    /** Any member may have to read a value of a map, and only {@code shared} is in every jar. */
+    /** Any member may have to read a value of a map, and only {@code platform} is in every jar. */
     @Test
     void valuesOfTheClusterAreShared() {
         assertThat(CLASSES.stream()
                         .filter(type -> type.isRecord() && type.isAssignableTo(Serializable.class))
                         .map(type -> type.getName()))
                 .isNotEmpty()
-                .allMatch(name -> name.startsWith(ROOT + ".shared."));
+                .allMatch(name -> name.startsWith(ROOT + ".platform."));
     }
 
     @Test

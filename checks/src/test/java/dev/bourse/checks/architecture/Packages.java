@@ -35,20 +35,20 @@ final class Packages {
             // Starts other servers as child processes.
             "servers",
             // Sockets, files, the cluster and the process itself.
-            "shared.bus",
-            "shared.cache",
-            "shared.cluster",
-            "shared.config",
-            "shared.config.store",
-            "shared.file",
-            "shared.launch",
-            "shared.management",
-            "shared.http",
-            "shared.http.socket",
-            "shared.process",
-            "shared.redis",
-            "shared.telemetry",
-            "shared.time",
+            "platform.bus",
+            "platform.cache",
+            "platform.cluster..",
+            "platform.config",
+            "platform.config.store",
+            "platform.file",
+            "platform.launch",
+            "platform.management",
+            "platform.http",
+            "platform.http.socket",
+            "platform.process",
+            "platform.redis",
+            "platform.telemetry",
+            "platform.time",
             "data",
             "data.feed",
             "data.file",
@@ -60,7 +60,7 @@ final class Packages {
             "classification.python",
             "classification.registry",
             "classification.serving",
-            "onnx",
+            "classification.onnx",
             "analytics",
             "analytics.rest",
             "history",
@@ -102,32 +102,30 @@ final class Packages {
 
     /** Wiring types in core packages, each with its reason. */
     static final Set<String> WIRING_IN_CORE = Set.of(
-            // The instruments of the whole cluster. Its methods return futures.
-            "dev.bourse.shared.instrument.InstrumentRegistry",
             // Feeds on several threads read and add symbols.
             "dev.bourse.data.record.LocalInstruments",
             // They open payloads, which core code then reads.
             "dev.bourse.classification.payload.ConfiguredPayloads",
             "dev.bourse.classification.payload.EngineLoader",
             // It opens the file of a model.
-            "dev.bourse.shared.model.ModelFormat");
+            "dev.bourse.classification.model.ModelFormat");
 
     /** The only types that may read the time of day. */
-    static final String[] CLOCKS = {"dev.bourse.shared.time.Clock"};
+    static final String[] CLOCKS = {"dev.bourse.platform.time.Clock"};
 
     /** Types that may block, because they do so on a thread of their own. */
     static final String[] MAY_BLOCK = {
         // The main thread and the shutdown hook.
-        "dev.bourse.shared.launch.Application",
+        "dev.bourse.platform.launch.Application",
         // The cluster's event loop at the start of a group, while another thread creates the group's own Vert.x.
         // To create it here would take as long.
-        "dev.bourse.shared.launch.DedicatedVertx",
+        "dev.bourse.platform.launch.DedicatedVertx",
         // The main thread, before the process has event loops, and the tests.
         "dev.bourse.servers.ServerProcess",
         // A separate thread that ends the membership, because the threads of Vert.x end with it.
-        "dev.bourse.shared.cluster.Membership",
+        "dev.bourse.platform.cluster.Membership",
         // Hazelcast's thread for migrations, which blocks for the data, too.
-        "dev.bourse.shared.cluster.MigrationDelay",
+        "dev.bourse.platform.cluster.member.MigrationDelay",
         // The main thread of a command.
         "dev.bourse.standalone.configure.ConfigCommand",
         // The main thread and the shutdown hook of the supervisor.
@@ -158,7 +156,7 @@ final class Packages {
         return WIRING.stream().anyMatch(wiring -> covers(wiring, name));
     }
 
-    /** Whether an entry such as {@code shared.bus} or {@code bench..} includes a package. */
+    /** Whether an entry such as {@code platform.bus} or {@code bench..} includes a package. */
     static boolean covers(String entry, String name) {
         if (!entry.endsWith("..")) {
             return entry.equals(name);

@@ -1,6 +1,6 @@
 package dev.bourse.checks.document;
 
-import dev.bourse.shared.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.ErrorCode;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.stream.Collectors;

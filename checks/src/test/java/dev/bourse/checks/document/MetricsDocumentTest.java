@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.checks.Repository;
 import dev.bourse.gateway.system.SystemMap;
-import dev.bourse.shared.latency.FlowHop;
+import dev.bourse.platform.latency.FlowHop;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;

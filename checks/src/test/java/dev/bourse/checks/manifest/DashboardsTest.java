@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.checks.document.Metric;
-import dev.bourse.shared.telemetry.PrometheusTelemetry;
+import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.bourse.checks.manifest;
 
 import dev.bourse.checks.Repository;
-import dev.bourse.shared.process.Program;
+import dev.bourse.platform.process.Program;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;

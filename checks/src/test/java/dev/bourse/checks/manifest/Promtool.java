@@ -1,7 +1,7 @@
 package dev.bourse.checks.manifest;
 
 import dev.bourse.checks.Repository;
-import dev.bourse.shared.process.Program;
+import dev.bourse.platform.process.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

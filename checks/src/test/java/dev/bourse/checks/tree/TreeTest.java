@@ -132,7 +132,7 @@ class TreeTest {
                 .map(found -> found.group(1))
                 .filter(module -> Files.exists(Repository.root().resolve(module + "/src/main/java")))
                 .toList();
-        assertThat(modules).contains("shared").allSatisfy(module -> {
+        assertThat(modules).contains("shared/platform").allSatisfy(module -> {
             Matcher name = Pattern.compile("<artifactId>(bourse-.*)</artifactId>")
                     .matcher(text(Repository.root().resolve(module + "/pom.xml")));
             assertThat(name.find()).isTrue();

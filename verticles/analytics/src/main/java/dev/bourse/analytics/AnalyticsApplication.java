@@ -1,6 +1,6 @@
 package dev.bourse.analytics;
 
-import dev.bourse.shared.launch.Application;
+import dev.bourse.platform.launch.Application;
 
 /** Runs the analytics group as a separate process. */
 public final class AnalyticsApplication {

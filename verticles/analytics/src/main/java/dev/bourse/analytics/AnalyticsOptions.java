@@ -1,9 +1,9 @@
 package dev.bourse.analytics;
 
 import dev.bourse.exchange.follow.SnapshotOptions;
-import dev.bourse.shared.config.HostPort;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.http.SessionSource;
+import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.SessionSource;
 import java.nio.file.Path;
 
 /**

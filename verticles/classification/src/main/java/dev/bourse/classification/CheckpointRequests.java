@@ -1,6 +1,6 @@
 package dev.bourse.classification;
 
-import dev.bourse.shared.bus.Stage;
+import dev.bourse.platform.bus.Stage;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;

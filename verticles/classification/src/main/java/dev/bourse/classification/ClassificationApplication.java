@@ -1,7 +1,7 @@
 package dev.bourse.classification;
 
 import dev.bourse.classification.registry.EngineCommand;
-import dev.bourse.shared.launch.Application;
+import dev.bourse.platform.launch.Application;
 import java.util.Arrays;
 
 /** Runs the classification group as a separate process. */

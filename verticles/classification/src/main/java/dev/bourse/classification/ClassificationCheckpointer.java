@@ -2,8 +2,8 @@ package dev.bourse.classification;
 
 import dev.bourse.classification.checkpoint.ClassificationCheckpoint;
 import dev.bourse.classification.partition.RegistryClasses;
-import dev.bourse.shared.cluster.ReplayLog;
-import dev.bourse.shared.flow.Backoff;
+import dev.bourse.platform.cluster.replay.ReplayLog;
+import dev.bourse.platform.flow.Backoff;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

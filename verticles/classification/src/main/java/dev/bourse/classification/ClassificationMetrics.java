@@ -1,10 +1,10 @@
 package dev.bourse.classification;
 
 import dev.bourse.classification.partition.EngineVersion;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.telemetry.Counter;
-import dev.bourse.shared.telemetry.Hop;
-import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Hop;
+import dev.bourse.platform.telemetry.Telemetry;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;

@@ -1,9 +1,9 @@
 package dev.bourse.classification;
 
 import dev.bourse.classification.payload.ConfiguredPayloads;
-import dev.bourse.shared.config.LayoutOptions;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.message.StateLayout;
+import dev.bourse.market.message.StateLayout;
+import dev.bourse.platform.config.LayoutOptions;
+import dev.bourse.platform.config.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

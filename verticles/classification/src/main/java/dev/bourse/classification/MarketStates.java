@@ -1,10 +1,10 @@
 package dev.bourse.classification;
 
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.StateLayout;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateLayout;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Node;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;

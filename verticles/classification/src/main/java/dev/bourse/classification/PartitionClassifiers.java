@@ -5,8 +5,8 @@ import dev.bourse.classification.checkpoint.ClassificationCheckpoint.EngineIdent
 import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.log.ResultLog;
 import dev.bourse.classification.partition.StateClassifier;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.message.Signal;
+import dev.bourse.market.message.Signal;
+import dev.bourse.platform.cluster.Node;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

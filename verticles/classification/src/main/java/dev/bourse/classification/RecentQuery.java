@@ -1,6 +1,6 @@
 package dev.bourse.classification;
 
-import dev.bourse.shared.message.Signal;
+import dev.bourse.market.message.Signal;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 

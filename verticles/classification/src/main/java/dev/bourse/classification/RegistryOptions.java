@@ -1,10 +1,10 @@
 package dev.bourse.classification;
 
 import dev.bourse.classification.python.PythonOptions;
-import dev.bourse.shared.calendar.TradingCalendar;
-import dev.bourse.shared.config.CalendarOptions;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.redis.RedisAddress;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.platform.config.CalendarOptions;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.redis.RedisAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

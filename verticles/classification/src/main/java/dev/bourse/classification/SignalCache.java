@@ -1,14 +1,14 @@
 package dev.bourse.classification;
 
-import dev.bourse.shared.cache.CacheSource;
-import dev.bourse.shared.cache.CacheUpdate;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.http.SignalDocument;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.Universe;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.SignalBatch;
-import dev.bourse.shared.telemetry.Counter;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.platform.cache.CacheSource;
+import dev.bourse.platform.cache.CacheUpdate;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.http.SignalDocument;
+import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.bourse.classification;
 
 import dev.bourse.classification.checkpoint.SignalProgress;
-import dev.bourse.shared.message.Signal;
+import dev.bourse.market.message.Signal;
 import java.util.List;
 
 /**

@@ -1,13 +1,13 @@
 package dev.bourse.classification;
 
 import dev.bourse.classification.checkpoint.SignalProgress;
-import dev.bourse.shared.bus.BatchPublisher;
-import dev.bourse.shared.cluster.ReplayLog;
-import dev.bourse.shared.flow.Backoff;
-import dev.bourse.shared.log.AppendResult;
-import dev.bourse.shared.log.LogEntry;
-import dev.bourse.shared.message.BatchCodec;
-import dev.bourse.shared.message.SignalBatch;
+import dev.bourse.market.message.BatchCodec;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.platform.bus.BatchPublisher;
+import dev.bourse.platform.cluster.replay.ReplayLog;
+import dev.bourse.platform.flow.Backoff;
+import dev.bourse.platform.log.AppendResult;
+import dev.bourse.platform.log.LogEntry;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,14 +1,14 @@
 package dev.bourse.classification;
 
 import dev.bourse.classification.partition.RecentSignals;
-import dev.bourse.shared.bus.BatchPublisher;
-import dev.bourse.shared.bus.SignalRequest;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cache.CacheWriter;
-import dev.bourse.shared.cache.RedisCache;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.SignalBatch;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.platform.bus.BatchPublisher;
+import dev.bourse.platform.bus.SignalRequest;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cache.CacheWriter;
+import dev.bourse.platform.cache.RedisCache;
+import dev.bourse.platform.cluster.Node;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;

@@ -1,18 +1,18 @@
 package dev.bourse.classification;
 
-import static dev.bourse.shared.cluster.TestNode.await;
+import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.classification.StateStage.State;
 import dev.bourse.classification.checkpoint.ClassificationCheckpoint;
 import dev.bourse.classification.checkpoint.ClassificationCheckpoint.EngineIdentity;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.InstrumentDraft;
-import dev.bourse.shared.log.Checkpoint;
-import dev.bourse.shared.log.LostLog;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.InstrumentDraft;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.log.Checkpoint;
+import dev.bourse.platform.log.LostLog;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;

@@ -2,12 +2,12 @@ package dev.bourse.classification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.cache.CacheSource;
-import dev.bourse.shared.cache.CacheUpdate;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.SignalBatch;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.platform.cache.CacheSource;
+import dev.bourse.platform.cache.CacheUpdate;
+import dev.bourse.platform.cluster.TestNode;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;

@@ -1,18 +1,18 @@
 package dev.bourse.classification;
 
-import static dev.bourse.shared.cluster.TestNode.await;
+import static dev.bourse.platform.cluster.TestNode.await;
 
-import dev.bourse.shared.bus.BatchSender;
-import dev.bourse.shared.bus.SignalRequest;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.LookbackField;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.SignalBatch;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.message.StateLayout;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.LookbackField;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.StateLayout;
+import dev.bourse.platform.bus.BatchSender;
+import dev.bourse.platform.bus.SignalRequest;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Node;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

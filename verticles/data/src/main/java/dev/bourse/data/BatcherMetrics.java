@@ -1,8 +1,8 @@
 package dev.bourse.data;
 
 import dev.bourse.data.batch.BatcherCounters;
-import dev.bourse.shared.telemetry.Counter;
-import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Telemetry;
 import java.util.Map;
 
 /** Metrics of the partition batchers. */

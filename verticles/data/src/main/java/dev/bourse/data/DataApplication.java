@@ -1,6 +1,6 @@
 package dev.bourse.data;
 
-import dev.bourse.shared.launch.Application;
+import dev.bourse.platform.launch.Application;
 
 /** Runs the data group as its own process. */
 public final class DataApplication {

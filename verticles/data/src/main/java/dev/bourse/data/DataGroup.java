@@ -2,9 +2,9 @@ package dev.bourse.data;
 
 import dev.bourse.data.feed.ConfiguredFeeds;
 import dev.bourse.data.feed.Feed;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.launch.Group;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.launch.Group;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Function;

@@ -3,7 +3,7 @@ package dev.bourse.data;
 import dev.bourse.data.batch.OverflowPolicy;
 import dev.bourse.data.batch.PartitionBatcher;
 import dev.bourse.data.resume.FeedPosition;
-import dev.bourse.shared.cluster.Node;
+import dev.bourse.platform.cluster.Node;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;

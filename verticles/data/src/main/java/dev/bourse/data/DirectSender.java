@@ -1,11 +1,11 @@
 package dev.bourse.data;
 
 import dev.bourse.data.resume.FeedPosition;
-import dev.bourse.shared.bus.BatchSender;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.TickBatch;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.platform.bus.BatchSender;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Node;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.function.Function;

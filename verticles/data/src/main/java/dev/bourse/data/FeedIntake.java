@@ -4,7 +4,7 @@ import dev.bourse.data.batch.OverflowPolicy;
 import dev.bourse.data.batch.PartitionBatcher;
 import dev.bourse.data.batch.PartitionBatchers;
 import dev.bourse.data.feed.TickIntake;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import java.time.Duration;
 
 /**

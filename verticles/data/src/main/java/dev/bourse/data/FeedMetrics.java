@@ -2,8 +2,8 @@ package dev.bourse.data;
 
 import dev.bourse.data.record.FeedReport;
 import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.shared.telemetry.Counter;
-import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Telemetry;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;

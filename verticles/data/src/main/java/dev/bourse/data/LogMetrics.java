@@ -1,10 +1,10 @@
 package dev.bourse.data;
 
-import dev.bourse.shared.log.AppendResult;
-import dev.bourse.shared.message.TickBatch;
-import dev.bourse.shared.telemetry.Counter;
-import dev.bourse.shared.telemetry.Hop;
-import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.platform.log.AppendResult;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Hop;
+import dev.bourse.platform.telemetry.Telemetry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,10 +1,10 @@
 package dev.bourse.data;
 
-import dev.bourse.shared.cluster.CheckpointStore;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.log.Checkpoint;
-import dev.bourse.shared.log.LogHead;
-import dev.bourse.shared.log.LostLog;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.replay.CheckpointStore;
+import dev.bourse.platform.log.Checkpoint;
+import dev.bourse.platform.log.LogHead;
+import dev.bourse.platform.log.LostLog;
 import io.vertx.core.Future;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import dev.bourse.data.feed.Feed;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.data.resume.PartitionRecovery;
 import dev.bourse.data.resume.PublishWindow;
-import dev.bourse.shared.cluster.Node;
+import dev.bourse.platform.cluster.Node;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.HashMap;

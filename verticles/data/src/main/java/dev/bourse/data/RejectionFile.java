@@ -1,9 +1,9 @@
 package dev.bourse.data;
 
 import dev.bourse.data.record.RejectionListener;
-import dev.bourse.shared.config.StartFailure;
-import dev.bourse.shared.telemetry.RotatingLog;
-import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.telemetry.RotatingLog;
+import dev.bourse.platform.telemetry.Telemetry;
 import io.vertx.core.Context;
 import java.io.IOException;
 import java.nio.file.Path;

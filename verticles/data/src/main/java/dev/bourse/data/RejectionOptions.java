@@ -1,6 +1,6 @@
 package dev.bourse.data;
 
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.Settings;
 import java.nio.file.Path;
 import java.util.Optional;
 

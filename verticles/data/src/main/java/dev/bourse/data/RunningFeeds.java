@@ -5,7 +5,7 @@ import dev.bourse.data.batch.PartitionBatchers;
 import dev.bourse.data.feed.Feed;
 import dev.bourse.data.feed.FeedContext;
 import dev.bourse.data.feed.RegistryInstruments;
-import dev.bourse.shared.cluster.Node;
+import dev.bourse.platform.cluster.Node;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;

@@ -3,9 +3,9 @@ package dev.bourse.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.TickCollector.Tick;
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.config.Settings;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

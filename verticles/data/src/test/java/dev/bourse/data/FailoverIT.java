@@ -3,10 +3,10 @@ package dev.bourse.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.TickCollector.Tick;
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.cluster.TestNode.TestCluster;
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.cluster.TestNode.TestCluster;
+import dev.bourse.platform.config.Settings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

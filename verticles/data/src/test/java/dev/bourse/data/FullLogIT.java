@@ -1,19 +1,19 @@
 package dev.bourse.data;
 
-import static dev.bourse.shared.cluster.TestNode.await;
+import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.TickCollector.Tick;
 import dev.bourse.data.feed.TcpFeed;
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.cluster.ReplayLog;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.instrument.InstrumentDraft;
-import dev.bourse.shared.log.LogEntry;
-import dev.bourse.shared.log.LogSlice;
-import dev.bourse.shared.message.BatchCodec;
-import dev.bourse.shared.message.TickBatch;
+import dev.bourse.market.instrument.InstrumentDraft;
+import dev.bourse.market.message.BatchCodec;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.cluster.replay.ReplayLog;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.log.LogEntry;
+import dev.bourse.platform.log.LogSlice;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;

@@ -1,16 +1,16 @@
 package dev.bourse.data;
 
-import static dev.bourse.shared.cluster.TestNode.await;
+import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.bourse.data.TickCollector.Tick;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.cluster.ReplayLog;
-import dev.bourse.shared.log.LogEntry;
-import dev.bourse.shared.log.LogSlice;
-import dev.bourse.shared.message.BatchCodec;
-import dev.bourse.shared.message.TickBatch;
+import dev.bourse.market.message.BatchCodec;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.replay.ReplayLog;
+import dev.bourse.platform.log.LogEntry;
+import dev.bourse.platform.log.LogSlice;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

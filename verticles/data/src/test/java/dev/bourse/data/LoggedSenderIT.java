@@ -1,22 +1,22 @@
 package dev.bourse.data;
 
-import static dev.bourse.shared.cluster.TestNode.await;
+import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.data.resume.PublishWindow;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.cluster.ReplayLog;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.log.AppendResult;
-import dev.bourse.shared.log.LogEntry;
-import dev.bourse.shared.log.LogHead;
-import dev.bourse.shared.log.LogMark;
-import dev.bourse.shared.log.LogSlice;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.TickBatch;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.cluster.replay.ReplayLog;
+import dev.bourse.platform.log.AppendResult;
+import dev.bourse.platform.log.LogEntry;
+import dev.bourse.platform.log.LogHead;
+import dev.bourse.platform.log.LogMark;
+import dev.bourse.platform.log.LogSlice;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,21 +1,21 @@
 package dev.bourse.data;
 
-import static dev.bourse.shared.cluster.TestNode.await;
+import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.bus.BatchReceiver;
-import dev.bourse.shared.bus.BatchSource;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.flow.InboundSequence;
-import dev.bourse.shared.log.Checkpoint;
-import dev.bourse.shared.log.LogHead;
-import dev.bourse.shared.log.LostLog;
-import dev.bourse.shared.message.BatchCodec;
-import dev.bourse.shared.message.TickBatch;
+import dev.bourse.market.message.BatchCodec;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.platform.bus.BatchReceiver;
+import dev.bourse.platform.bus.BatchSource;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.flow.InboundSequence;
+import dev.bourse.platform.log.Checkpoint;
+import dev.bourse.platform.log.LogHead;
+import dev.bourse.platform.log.LostLog;
 import io.vertx.core.Context;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,21 +1,21 @@
 package dev.bourse.data;
 
-import static dev.bourse.shared.cluster.TestNode.await;
+import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.batch.BatcherCounters;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.data.resume.PartitionNote;
 import dev.bourse.data.resume.PartitionRecovery;
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.log.LogEntry;
-import dev.bourse.shared.log.LogHead;
-import dev.bourse.shared.message.BatchCodec;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.TickBatch;
+import dev.bourse.market.message.BatchCodec;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.log.LogEntry;
+import dev.bourse.platform.log.LogHead;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,11 +1,11 @@
 package dev.bourse.data;
 
-import dev.bourse.shared.bus.BatchReceiver;
-import dev.bourse.shared.bus.FlowCounters;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.flow.InboundSequence;
-import dev.bourse.shared.message.TickBatch;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.platform.bus.BatchReceiver;
+import dev.bourse.platform.bus.FlowCounters;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.flow.InboundSequence;
 import io.vertx.core.Context;
 import java.util.ArrayList;
 import java.util.List;

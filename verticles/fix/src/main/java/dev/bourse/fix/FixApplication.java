@@ -1,6 +1,6 @@
 package dev.bourse.fix;
 
-import dev.bourse.shared.launch.Application;
+import dev.bourse.platform.launch.Application;
 
 /** Runs the FIX gateway as a process of its own. */
 public final class FixApplication {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.bourse.shared.process.GroupJars;
-import dev.bourse.shared.process.Program;
+import dev.bourse.platform.process.GroupJars;
+import dev.bourse.platform.process.Program;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.bourse.fix;
 
-import dev.bourse.shared.process.GroupJars;
+import dev.bourse.platform.process.GroupJars;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.fix.TestVenue.Member;
 import dev.bourse.fix.message.FixFrames;
-import dev.bourse.shared.http.TestCertificates;
+import dev.bourse.platform.http.TestCertificates;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.bourse.fix;
 import dev.bourse.fix.TestVenue.Member;
 import dev.bourse.fix.message.FixFramer;
 import dev.bourse.fix.message.FixFrames;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;

@@ -2,7 +2,7 @@ package dev.bourse.fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.process.GroupJars;
+import dev.bourse.platform.process.GroupJars;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

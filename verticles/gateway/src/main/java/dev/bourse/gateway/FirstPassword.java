@@ -1,8 +1,8 @@
 package dev.bourse.gateway;
 
 import dev.bourse.gateway.identity.Password;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.problem.Problem;
 import java.util.Optional;
 
 /**

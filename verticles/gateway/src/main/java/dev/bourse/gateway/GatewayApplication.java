@@ -1,6 +1,6 @@
 package dev.bourse.gateway;
 
-import dev.bourse.shared.launch.Application;
+import dev.bourse.platform.launch.Application;
 
 /** Runs the gateway as a process of its own. */
 public final class GatewayApplication {

@@ -1,7 +1,7 @@
 package dev.bourse.gateway;
 
-import dev.bourse.shared.config.HostPort;
-import dev.bourse.shared.http.Origin;
+import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.http.Origin;
 import java.nio.file.Path;
 import java.util.Optional;
 

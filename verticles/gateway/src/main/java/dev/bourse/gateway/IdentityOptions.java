@@ -2,7 +2,7 @@ package dev.bourse.gateway;
 
 import dev.bourse.gateway.identity.Password;
 import dev.bourse.gateway.identity.Sessions;
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.Settings;
 import java.time.Duration;
 
 /**

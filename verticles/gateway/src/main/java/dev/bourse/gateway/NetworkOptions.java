@@ -3,11 +3,11 @@ package dev.bourse.gateway;
 import dev.bourse.gateway.rest.ConnectionGuard;
 import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.gateway.rest.RateLimiter;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.http.Networks;
-import dev.bourse.shared.http.Origin;
-import dev.bourse.shared.http.TrustedProxies;
-import dev.bourse.shared.http.limit.AddressRules;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.Networks;
+import dev.bourse.platform.http.Origin;
+import dev.bourse.platform.http.TrustedProxies;
+import dev.bourse.platform.http.limit.AddressRules;
 import java.util.List;
 import java.util.OptionalInt;
 

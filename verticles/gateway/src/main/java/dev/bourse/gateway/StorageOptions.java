@@ -1,7 +1,7 @@
 package dev.bourse.gateway;
 
 import dev.bourse.database.DatabaseOptions;
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
 

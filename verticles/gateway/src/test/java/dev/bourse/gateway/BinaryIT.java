@@ -16,7 +16,7 @@ import dev.bourse.client.protocol.PlaceOrderEncoder;
 import dev.bourse.client.protocol.Side;
 import dev.bourse.client.protocol.SubscribeEncoder;
 import dev.bourse.client.protocol.TimeInForce;
-import dev.bourse.shared.access.Secret;
+import dev.bourse.platform.access.Secret;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,8 +3,8 @@ package dev.bourse.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.gateway.TestGateway.Answer;
-import dev.bourse.shared.http.ContractCalls.Made;
-import dev.bourse.shared.http.SmuggledRequests;
+import dev.bourse.platform.http.ContractCalls.Made;
+import dev.bourse.platform.http.SmuggledRequests;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.HashMap;

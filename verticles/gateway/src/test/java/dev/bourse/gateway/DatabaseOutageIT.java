@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.gateway.TestGateway.Answer;
 import dev.bourse.gateway.TestGateway.ApiKey;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedPostgres;
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.process.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.Map;

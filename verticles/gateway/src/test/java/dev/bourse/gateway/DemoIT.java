@@ -4,7 +4,7 @@ import static dev.bourse.gateway.TestGateway.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.gateway.TestGateway.Answer;
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.Settings;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.HashMap;

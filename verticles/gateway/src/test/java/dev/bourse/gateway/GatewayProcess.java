@@ -1,7 +1,7 @@
 package dev.bourse.gateway;
 
-import dev.bourse.shared.process.ChildProcess;
-import dev.bourse.shared.process.JavaCommand;
+import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

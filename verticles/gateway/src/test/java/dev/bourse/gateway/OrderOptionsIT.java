@@ -4,7 +4,7 @@ import static dev.bourse.gateway.TestGateway.expect;
 import static dev.bourse.gateway.TestGateway.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.cluster.Eventually;
+import dev.bourse.platform.cluster.Eventually;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.service.Registrations;
-import dev.bourse.shared.access.Role;
+import dev.bourse.platform.access.Role;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.gateway.TestGateway.Answer;
 import dev.bourse.gateway.access.Call;
-import dev.bourse.shared.access.Role;
-import dev.bourse.shared.http.ContractCalls.Made;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.ContractCalls.Made;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

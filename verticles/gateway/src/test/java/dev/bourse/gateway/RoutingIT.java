@@ -3,9 +3,9 @@ package dev.bourse.gateway;
 import static dev.bourse.gateway.TestGateway.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.process.DocumentExamples;
-import dev.bourse.shared.process.Program;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.process.DocumentExamples;
+import dev.bourse.platform.process.Program;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;

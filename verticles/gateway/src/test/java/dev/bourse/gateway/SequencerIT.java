@@ -5,8 +5,8 @@ import static dev.bourse.gateway.TestGateway.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.gateway.TestGateway.Answer;
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.telemetry.Health;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.telemetry.Health;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.gateway.TestGateway.Answer;
 import dev.bourse.gateway.TestGateway.ApiKey;
-import dev.bourse.shared.cluster.Eventually;
+import dev.bourse.platform.cluster.Eventually;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;

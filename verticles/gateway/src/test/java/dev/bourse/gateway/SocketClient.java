@@ -1,7 +1,7 @@
 package dev.bourse.gateway;
 
 import dev.bourse.gateway.rest.GatewayApi;
-import dev.bourse.shared.http.ContractCalls;
+import dev.bourse.platform.http.ContractCalls;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

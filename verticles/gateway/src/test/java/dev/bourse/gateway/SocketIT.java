@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.gateway.TestGateway.Answer;
 import dev.bourse.gateway.TestGateway.ApiKey;
 import dev.bourse.gateway.rest.GatewayApi;
-import dev.bourse.shared.http.OpenApiLibrary;
+import dev.bourse.platform.http.OpenApiLibrary;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;

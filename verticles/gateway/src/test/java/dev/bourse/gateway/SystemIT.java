@@ -2,14 +2,14 @@ package dev.bourse.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.management.SurveyResponder;
+import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.redis.RedisAddress;
+import dev.bourse.platform.survey.ProcessReport;
+import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.servers.EmbeddedRedis;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.management.SurveyResponder;
-import dev.bourse.shared.process.FreePorts;
-import dev.bourse.shared.redis.RedisAddress;
-import dev.bourse.shared.survey.ProcessReport;
-import dev.bourse.shared.telemetry.PrometheusTelemetry;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.bourse.gateway;
 
 import dev.bourse.gateway.identity.Signatures;
-import dev.bourse.shared.access.Secret;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.http.ContractCalls;
-import dev.bourse.shared.telemetry.PrometheusTelemetry;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.access.Secret;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.ContractCalls;
+import dev.bourse.platform.telemetry.PrometheusTelemetry;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

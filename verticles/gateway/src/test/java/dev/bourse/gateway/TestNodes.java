@@ -7,7 +7,7 @@ import dev.bourse.exchange.sequencer.NodeOptions.NodeResources;
 import dev.bourse.exchange.sequencer.NodeOptions.NodeTimeouts;
 import dev.bourse.exchange.sequencer.NodeOptions.SessionOptions;
 import dev.bourse.exchange.sequencer.SequencerNode;
-import dev.bourse.shared.process.FreePorts;
+import dev.bourse.platform.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

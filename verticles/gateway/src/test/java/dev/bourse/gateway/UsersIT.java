@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.gateway.TestGateway.Answer;
 import dev.bourse.gateway.TestGateway.ApiKey;
-import dev.bourse.shared.access.Secret;
+import dev.bourse.platform.access.Secret;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

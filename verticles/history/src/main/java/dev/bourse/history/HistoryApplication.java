@@ -1,6 +1,6 @@
 package dev.bourse.history;
 
-import dev.bourse.shared.launch.Application;
+import dev.bourse.platform.launch.Application;
 import java.util.Arrays;
 
 /** The main class of the history's jar. It runs the history group as a separate process, or a query. */

@@ -2,9 +2,9 @@ package dev.bourse.history;
 
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.history.query.QueryLimits;
-import dev.bourse.shared.config.HostPort;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.http.SessionSource;
+import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.SessionSource;
 import java.nio.file.Path;
 import java.time.Duration;
 

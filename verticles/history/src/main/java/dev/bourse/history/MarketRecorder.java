@@ -7,7 +7,7 @@ import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.history.record.OutputPosition;
 import dev.bourse.history.record.RecordedMarket;
 import dev.bourse.history.record.RowBuilder;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.agrona.CloseHelper;

@@ -1,6 +1,6 @@
 package dev.bourse.history;
 
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;

@@ -7,7 +7,7 @@ import dev.bourse.history.query.QueryException;
 import dev.bourse.history.query.QueryLimits;
 import dev.bourse.history.query.TableRows;
 import dev.bourse.history.storage.HistoryFolder;
-import dev.bourse.shared.file.FileFailures;
+import dev.bourse.platform.file.FileFailures;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

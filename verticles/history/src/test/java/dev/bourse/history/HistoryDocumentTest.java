@@ -10,7 +10,7 @@ import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.Journal;
 import dev.bourse.history.storage.ParquetFiles;
 import dev.bourse.history.table.HistoryTable;
-import dev.bourse.shared.process.DocumentExamples;
+import dev.bourse.platform.process.DocumentExamples;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

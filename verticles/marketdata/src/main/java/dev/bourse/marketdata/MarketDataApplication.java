@@ -3,8 +3,8 @@ package dev.bourse.marketdata;
 import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.marketdata.outputs.JournalOutputs;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.launch.Application;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.launch.Application;
 
 /** Runs the market data group in its own process. */
 public final class MarketDataApplication {

@@ -1,16 +1,16 @@
 package dev.bourse.marketdata;
 
 import dev.bourse.exchange.follow.SnapshotOptions;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.marketdata.market.BookSnapshot;
 import dev.bourse.marketdata.market.MarketLimits;
 import dev.bourse.marketdata.multicast.MulticastOptions;
-import dev.bourse.shared.calendar.TradingCalendar;
-import dev.bourse.shared.config.CalendarOptions;
-import dev.bourse.shared.config.HostPort;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.http.SessionSource;
-import dev.bourse.shared.http.TrustedProxies;
-import dev.bourse.shared.http.socket.SocketServer;
+import dev.bourse.platform.config.CalendarOptions;
+import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.SessionSource;
+import dev.bourse.platform.http.TrustedProxies;
+import dev.bourse.platform.http.socket.SocketServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.bourse.reporting;
 
-import dev.bourse.shared.launch.Application;
+import dev.bourse.platform.launch.Application;
 
 /** Runs the reporting group as a separate process. */
 public final class ReportingApplication {

@@ -1,11 +1,11 @@
 package dev.bourse.reporting;
 
 import dev.bourse.database.DatabaseOptions;
-import dev.bourse.shared.calendar.TradingCalendar;
-import dev.bourse.shared.config.CalendarOptions;
-import dev.bourse.shared.config.HostPort;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.http.SessionSource;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.platform.config.CalendarOptions;
+import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.SessionSource;
 import java.time.Duration;
 
 /**

@@ -5,10 +5,10 @@ import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.follow.ModelStart;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.platform.time.Clock;
 import dev.bourse.reporting.model.ReportingModel;
 import dev.bourse.reporting.model.StoredState;
 import dev.bourse.reporting.storage.ReportWriter;
-import dev.bourse.shared.time.Clock;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

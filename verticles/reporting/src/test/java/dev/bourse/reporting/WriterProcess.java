@@ -2,9 +2,9 @@ package dev.bourse.reporting;
 
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.time.Clock;
 import dev.bourse.reporting.storage.ReportWriter;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.time.Clock;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Map;

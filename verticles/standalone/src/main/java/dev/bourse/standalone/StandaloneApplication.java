@@ -3,7 +3,7 @@ package dev.bourse.standalone;
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataGroup;
 import dev.bourse.marketdata.multicast.MulticastCommand;
-import dev.bourse.shared.launch.Application;
+import dev.bourse.platform.launch.Application;
 import dev.bourse.standalone.analyse.AnalyseCommand;
 import dev.bourse.standalone.analyse.Rehearsal;
 import dev.bourse.standalone.backtest.BacktestCommand;

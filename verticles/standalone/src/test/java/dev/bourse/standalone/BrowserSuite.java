@@ -2,7 +2,7 @@ package dev.bourse.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.process.ChildProcess;
+import dev.bourse.platform.process.ChildProcess;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,21 +1,21 @@
 package dev.bourse.standalone;
 
-import static dev.bourse.shared.cluster.TestNode.await;
+import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.classification.ClassificationGroup;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.InstrumentDraft;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.cluster.TestNode.TestCluster;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.launch.Group;
+import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.process.Program;
 import dev.bourse.servers.EmbeddedRedis;
 import dev.bourse.servers.EmbeddedSentinels;
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.cluster.TestNode.TestCluster;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.InstrumentDraft;
-import dev.bourse.shared.launch.Group;
-import dev.bourse.shared.process.FreePorts;
-import dev.bourse.shared.process.Program;
 import dev.bourse.state.StateGroup;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

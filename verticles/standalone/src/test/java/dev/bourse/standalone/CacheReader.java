@@ -1,15 +1,15 @@
 package dev.bourse.standalone;
 
-import static dev.bourse.shared.cluster.TestNode.await;
+import static dev.bourse.platform.cluster.TestNode.await;
 
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Signal;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.http.SignalDocument;
+import dev.bourse.platform.redis.RedisAddress;
+import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.servers.EmbeddedSentinels;
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.http.SignalDocument;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.redis.RedisAddress;
-import dev.bourse.shared.redis.RedisLink;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

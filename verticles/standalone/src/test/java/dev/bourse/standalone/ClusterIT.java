@@ -2,9 +2,9 @@ package dev.bourse.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.cluster.TestNode.TestCluster;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.cluster.TestNode.TestCluster;
 import dev.bourse.standalone.analyse.UsTrades;
 import dev.bourse.state.bar.BarRules;
 import io.vertx.core.json.JsonObject;
@@ -145,7 +145,7 @@ class ClusterIT {
                 signal.getString("engine"),
                 signal.getString("version"),
                 signal.getString("class"),
-                dev.bourse.shared.instrument.Decimals.format(signal.getLong("strength"), 4),
+                dev.bourse.market.instrument.Decimals.format(signal.getLong("strength"), 4),
                 signal.getString("price", ""));
     }
 

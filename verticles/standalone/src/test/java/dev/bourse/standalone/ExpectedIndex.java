@@ -1,9 +1,9 @@
 package dev.bourse.standalone;
 
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.TickBatch;
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.partition.Partitions;
 import dev.bourse.standalone.SimulatedData.IndexTick;
 import dev.bourse.state.StateOptions;
 import dev.bourse.state.derived.TopicCalculator;

@@ -2,12 +2,12 @@ package dev.bourse.standalone;
 
 import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.partition.StateClassifier;
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.bus.BarJson;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.TickBatch;
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.platform.bus.BarJson;
+import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;
 import io.vertx.core.json.JsonArray;

@@ -1,15 +1,15 @@
 package dev.bourse.standalone;
 
-import static dev.bourse.shared.cluster.TestNode.await;
+import static dev.bourse.platform.cluster.TestNode.await;
 
-import dev.bourse.shared.bus.BatchFollower;
-import dev.bourse.shared.bus.BatchSource;
-import dev.bourse.shared.bus.FlowCounters;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.message.BatchCodec;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.SignalBatch;
+import dev.bourse.market.message.BatchCodec;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.platform.bus.BatchFollower;
+import dev.bourse.platform.bus.BatchSource;
+import dev.bourse.platform.bus.FlowCounters;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Node;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.bourse.standalone;
 
-import dev.bourse.shared.cluster.TestNode.TestCluster;
+import dev.bourse.platform.cluster.TestNode.TestCluster;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

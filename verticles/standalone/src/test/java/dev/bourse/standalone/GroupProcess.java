@@ -2,7 +2,7 @@ package dev.bourse.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.cluster.TestNode.TestCluster;
+import dev.bourse.platform.cluster.TestNode.TestCluster;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,12 +2,12 @@ package dev.bourse.standalone;
 
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataGroup;
+import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.store.ProcessConfiguration;
+import dev.bourse.platform.launch.Group;
+import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedPostgres;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.config.store.ProcessConfiguration;
-import dev.bourse.shared.launch.Group;
-import dev.bourse.shared.process.FreePorts;
 import dev.bourse.standalone.trading.TradingGroup;
 import dev.bourse.state.StateGroup;
 import dev.bourse.web.WebGroup;

@@ -3,7 +3,7 @@ package dev.bourse.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.client.NodePorts;
-import dev.bourse.shared.process.FreePorts;
+import dev.bourse.platform.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

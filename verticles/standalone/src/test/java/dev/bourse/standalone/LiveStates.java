@@ -1,12 +1,12 @@
 package dev.bourse.standalone;
 
-import static dev.bourse.shared.cluster.TestNode.await;
+import static dev.bourse.platform.cluster.TestNode.await;
 
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.StateColumns;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateColumns;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Node;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.bourse.standalone;
 
-import static dev.bourse.shared.cluster.TestNode.await;
+import static dev.bourse.platform.cluster.TestNode.await;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;

@@ -1,7 +1,7 @@
 package dev.bourse.standalone;
 
-import dev.bourse.shared.process.GroupJars;
-import dev.bourse.shared.process.JavaCommand;
+import dev.bourse.platform.process.GroupJars;
+import dev.bourse.platform.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

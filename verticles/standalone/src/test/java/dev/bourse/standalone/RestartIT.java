@@ -3,8 +3,8 @@ package dev.bourse.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.client.NodePorts;
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.process.FreePorts;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.process.FreePorts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.bourse.standalone;
 
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.flow.InboundSequence;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.SignalBatch;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.flow.InboundSequence;
 import dev.bourse.standalone.analyse.SignalRow;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;

@@ -1,18 +1,18 @@
 package dev.bourse.standalone;
 
-import static dev.bourse.shared.cluster.TestNode.await;
+import static dev.bourse.platform.cluster.TestNode.await;
 
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.log.AppendResult;
-import dev.bourse.shared.log.LogEntry;
-import dev.bourse.shared.log.LogMark;
-import dev.bourse.shared.message.BatchCodec;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.TickBatch;
-import dev.bourse.shared.message.TickBatchBuilder;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BatchCodec;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.market.message.TickBatchBuilder;
+import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.log.AppendResult;
+import dev.bourse.platform.log.LogEntry;
+import dev.bourse.platform.log.LogMark;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

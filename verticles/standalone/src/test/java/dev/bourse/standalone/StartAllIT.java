@@ -2,9 +2,9 @@ package dev.bourse.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.process.ChildProcess;
-import dev.bourse.shared.process.FreePorts;
-import dev.bourse.shared.process.JavaCommand;
+import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.process.JavaCommand;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.bourse.state;
 
-import dev.bourse.shared.bus.Observers;
+import dev.bourse.platform.bus.Observers;
 import dev.bourse.state.derived.Close;
 import dev.bourse.state.derived.ClosingPrices;
 import dev.bourse.state.partition.StatePartition;

@@ -1,6 +1,6 @@
 package dev.bourse.state;
 
-import dev.bourse.shared.launch.Application;
+import dev.bourse.platform.launch.Application;
 
 /** Runs the state group as a separate process. */
 public final class StateApplication {

@@ -1,12 +1,12 @@
 package dev.bourse.state;
 
-import dev.bourse.shared.cache.CacheSource;
-import dev.bourse.shared.cache.CacheUpdate;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.StateColumns;
-import dev.bourse.shared.message.StateJson;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateColumns;
+import dev.bourse.market.message.StateJson;
+import dev.bourse.platform.cache.CacheSource;
+import dev.bourse.platform.cache.CacheUpdate;
 import dev.bourse.state.partition.StatePartition;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.bourse.state;
 
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.CheckpointStore;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.cluster.ReplayLog;
-import dev.bourse.shared.flow.Backoff;
-import dev.bourse.shared.log.Checkpoint;
-import dev.bourse.shared.message.TickBatch;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.replay.CheckpointStore;
+import dev.bourse.platform.cluster.replay.ReplayLog;
+import dev.bourse.platform.flow.Backoff;
+import dev.bourse.platform.log.Checkpoint;
+import dev.bourse.platform.time.Clock;
 import dev.bourse.state.checkpoint.CheckpointSchedule;
 import dev.bourse.state.checkpoint.StateCheckpoint;
 import io.vertx.core.Context;

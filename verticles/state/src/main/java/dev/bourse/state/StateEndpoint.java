@@ -1,12 +1,12 @@
 package dev.bourse.state;
 
-import dev.bourse.shared.bus.Observers;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cache.CacheWriter;
-import dev.bourse.shared.cache.RedisCache;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.StateBatch;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.platform.bus.Observers;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cache.CacheWriter;
+import dev.bourse.platform.cache.RedisCache;
+import dev.bourse.platform.cluster.Node;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;
 import io.vertx.core.Future;

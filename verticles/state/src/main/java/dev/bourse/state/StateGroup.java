@@ -1,14 +1,14 @@
 package dev.bourse.state;
 
-import dev.bourse.shared.cache.CacheOptions;
-import dev.bourse.shared.cache.RedisCache;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.cluster.PartitionOwner;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.flow.Backoff;
-import dev.bourse.shared.instrument.InstrumentChange;
-import dev.bourse.shared.launch.Group;
-import dev.bourse.shared.telemetry.Health;
+import dev.bourse.market.instrument.InstrumentChange;
+import dev.bourse.platform.cache.CacheOptions;
+import dev.bourse.platform.cache.RedisCache;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.ownership.PartitionOwner;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.flow.Backoff;
+import dev.bourse.platform.launch.Group;
+import dev.bourse.platform.telemetry.Health;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,16 +1,16 @@
 package dev.bourse.state;
 
-import dev.bourse.shared.bus.BatchSource;
-import dev.bourse.shared.cluster.CheckpointStore;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.cluster.ReplayLog;
-import dev.bourse.shared.log.Checkpoint;
-import dev.bourse.shared.log.Checkpoints;
-import dev.bourse.shared.log.LogEntry;
-import dev.bourse.shared.log.LogHead;
-import dev.bourse.shared.log.LogSlice;
-import dev.bourse.shared.message.BatchCodec;
-import dev.bourse.shared.message.TickBatch;
+import dev.bourse.market.message.BatchCodec;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.platform.bus.BatchSource;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.replay.CheckpointStore;
+import dev.bourse.platform.cluster.replay.ReplayLog;
+import dev.bourse.platform.log.Checkpoint;
+import dev.bourse.platform.log.Checkpoints;
+import dev.bourse.platform.log.LogEntry;
+import dev.bourse.platform.log.LogHead;
+import dev.bourse.platform.log.LogSlice;
 import dev.bourse.state.checkpoint.StateCheckpoint;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;

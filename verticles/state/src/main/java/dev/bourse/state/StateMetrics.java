@@ -1,9 +1,9 @@
 package dev.bourse.state;
 
-import dev.bourse.shared.message.TickBatch;
-import dev.bourse.shared.telemetry.Counter;
-import dev.bourse.shared.telemetry.Hop;
-import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Hop;
+import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.state.instrument.TickOutcome;
 import dev.bourse.state.partition.StatePartition;
 import dev.bourse.state.partition.TickCounts;

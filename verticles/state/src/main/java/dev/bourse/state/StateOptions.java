@@ -1,11 +1,11 @@
 package dev.bourse.state;
 
-import dev.bourse.shared.calendar.TradingCalendar;
-import dev.bourse.shared.config.CalendarOptions;
-import dev.bourse.shared.config.LatenessOptions;
-import dev.bourse.shared.config.LayoutOptions;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.message.StateLayout;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.message.StateLayout;
+import dev.bourse.platform.config.CalendarOptions;
+import dev.bourse.platform.config.LatenessOptions;
+import dev.bourse.platform.config.LayoutOptions;
+import dev.bourse.platform.config.Settings;
 import dev.bourse.state.bar.BarRules;
 import dev.bourse.state.derived.DerivedTopics;
 import dev.bourse.state.instrument.StateRules;

@@ -1,14 +1,14 @@
 package dev.bourse.state;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.bus.BarJson;
-import dev.bourse.shared.indicator.Indicator;
-import dev.bourse.shared.message.LookbackField;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.StateColumns;
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.message.StateLayout;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.indicator.Indicator;
+import dev.bourse.market.message.LookbackField;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateColumns;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.StateLayout;
+import dev.bourse.platform.bus.BarJson;
 import dev.bourse.state.bar.ScaledTrade;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.StateRules;

@@ -1,15 +1,15 @@
 package dev.bourse.state;
 
-import dev.bourse.shared.bus.BatchReceiver;
-import dev.bourse.shared.bus.BatchSender;
-import dev.bourse.shared.bus.InstrumentGate;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.flow.InboundSequence;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.TickBatch;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.platform.bus.BatchReceiver;
+import dev.bourse.platform.bus.BatchSender;
+import dev.bourse.platform.bus.InstrumentGate;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.flow.InboundSequence;
 import dev.bourse.state.checkpoint.StateCheckpoint;
 import dev.bourse.state.derived.DerivedTopics;
 import dev.bourse.state.partition.StatePartition;

@@ -1,9 +1,9 @@
 package dev.bourse.state;
 
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.flow.Backoff;
-import dev.bourse.shared.instrument.InstrumentDraft;
-import dev.bourse.shared.instrument.Universe;
+import dev.bourse.market.instrument.InstrumentDraft;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.flow.Backoff;
 import dev.bourse.state.derived.DerivedTopics;
 import java.time.Duration;
 import java.util.ArrayList;

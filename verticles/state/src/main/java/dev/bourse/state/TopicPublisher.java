@@ -1,11 +1,11 @@
 package dev.bourse.state;
 
-import dev.bourse.shared.bus.OwnerRequest;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.calendar.TradingCalendar;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.Universe;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.platform.bus.OwnerRequest;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Node;
 import dev.bourse.state.derived.DerivedTopics;
 import dev.bourse.state.derived.TopicCalculator;
 import dev.bourse.state.derived.TopicCalculator.DerivedTick;

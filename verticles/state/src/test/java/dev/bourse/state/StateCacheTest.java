@@ -2,13 +2,13 @@ package dev.bourse.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.cache.CacheSource;
-import dev.bourse.shared.cache.CacheUpdate;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.TickBatchBuilder;
-import dev.bourse.shared.message.TickFlags;
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.TickBatchBuilder;
+import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.cache.CacheSource;
+import dev.bourse.platform.cache.CacheUpdate;
+import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;
 import org.junit.jupiter.api.Test;

@@ -1,18 +1,18 @@
 package dev.bourse.state;
 
-import static dev.bourse.shared.cluster.TestNode.await;
+import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.log.LogEntry;
-import dev.bourse.shared.log.LogMark;
-import dev.bourse.shared.message.BatchCodec;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.TickBatchBuilder;
-import dev.bourse.shared.telemetry.Health;
+import dev.bourse.market.message.BatchCodec;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.TickBatchBuilder;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.log.LogEntry;
+import dev.bourse.platform.log.LogMark;
+import dev.bourse.platform.telemetry.Health;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.bourse.web;
 
-import dev.bourse.shared.launch.Application;
+import dev.bourse.platform.launch.Application;
 
 /** Runs the web group in its own process. */
 public final class WebApplication {

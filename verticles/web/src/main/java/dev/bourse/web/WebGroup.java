@@ -1,9 +1,9 @@
 package dev.bourse.web;
 
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.launch.DedicatedVertx;
-import dev.bourse.shared.launch.Group;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.launch.DedicatedVertx;
+import dev.bourse.platform.launch.Group;
 import dev.bourse.web.chat.ChatService;
 import dev.bourse.web.market.ConflatingBuffer;
 import dev.bourse.web.news.NewsService;

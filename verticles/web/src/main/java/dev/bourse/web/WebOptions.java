@@ -1,9 +1,9 @@
 package dev.bourse.web;
 
-import dev.bourse.shared.config.HostPort;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.http.Origin;
-import dev.bourse.shared.http.TrustedProxies;
+import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.Origin;
+import dev.bourse.platform.http.TrustedProxies;
 import dev.bourse.web.bridge.Bridge;
 import dev.bourse.web.observe.OwnerQueries;
 import dev.bourse.web.proxy.Upstream;

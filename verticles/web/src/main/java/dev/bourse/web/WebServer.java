@@ -1,11 +1,11 @@
 package dev.bourse.web;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.http.HttpListener;
-import dev.bourse.shared.http.SessionSource;
-import dev.bourse.shared.indicator.Indicator;
-import dev.bourse.shared.instrument.Universe;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.indicator.Indicator;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.http.HttpListener;
+import dev.bourse.platform.http.SessionSource;
 import dev.bourse.web.bridge.Bridge;
 import dev.bourse.web.chart.Chart;
 import dev.bourse.web.chart.Charts;

@@ -3,8 +3,8 @@ package dev.bourse.web;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.config.Settings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

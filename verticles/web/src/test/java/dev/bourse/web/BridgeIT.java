@@ -2,9 +2,9 @@ package dev.bourse.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.telemetry.Health;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.telemetry.Health;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -2,14 +2,14 @@ package dev.bourse.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.access.Role;
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.http.Origin;
-import dev.bourse.shared.http.SessionSource;
-import dev.bourse.shared.http.TestSessions;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.Origin;
+import dev.bourse.platform.http.SessionSource;
+import dev.bourse.platform.http.TestSessions;
+import dev.bourse.platform.time.Clock;
 import dev.bourse.web.proxy.Upstream;
 import dev.bourse.web.proxy.Upstreams;
 import io.vertx.core.json.JsonObject;

@@ -3,9 +3,9 @@ package dev.bourse.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.http.Origin;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.Origin;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

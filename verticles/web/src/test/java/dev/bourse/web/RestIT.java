@@ -2,13 +2,13 @@ package dev.bourse.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.http.Contract;
-import dev.bourse.shared.http.ContractCalls;
-import dev.bourse.shared.http.OpenApiLibrary;
-import dev.bourse.shared.http.SmuggledRequests;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.Contract;
+import dev.bourse.platform.http.ContractCalls;
+import dev.bourse.platform.http.OpenApiLibrary;
+import dev.bourse.platform.http.SmuggledRequests;
 import dev.bourse.web.rest.AnalysisApi;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,13 +1,13 @@
 package dev.bourse.web;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.Universe;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.message.StateLayout;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.StateLayout;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package dev.bourse.classification.builtin;
 
-import dev.bourse.shared.instrument.Decimals;
+import dev.bourse.market.instrument.Decimals;
 import java.math.BigInteger;
 
 /** Parses the parameters of engines. */

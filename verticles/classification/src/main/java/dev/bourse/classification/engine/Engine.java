@@ -1,8 +1,8 @@
 package dev.bourse.classification.engine;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.message.StateLayout;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.StateLayout;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package dev.bourse.classification.engine;
 
-import dev.bourse.shared.calendar.DayPhase;
+import dev.bourse.market.calendar.DayPhase;
 
 /** What a {@link MarketEngine} sees besides the state of the instrument. Valid only during the evaluation. */
 public interface MarketContext {

@@ -16,7 +16,7 @@ public interface Rule {
     interface Inputs {
         /**
          * Receives a value with its name and number of decimals. The value can be
-         * {@link dev.bourse.shared.message.StateField#ABSENT}.
+         * {@link dev.bourse.market.message.StateField#ABSENT}.
          */
         void input(String name, long value, int decimals);
     }

@@ -1,10 +1,10 @@
 package dev.bourse.classification.engine;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.Scale;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.StateDecimals;
-import dev.bourse.shared.message.StateField;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Scale;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateDecimals;
+import dev.bourse.market.message.StateField;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,7 @@ public final class StateView {
         return record[at + field.ordinal()];
     }
 
-    /** The value of a column. {@link dev.bourse.shared.message.StateLayout} numbers the columns. */
+    /** The value of a column. {@link dev.bourse.market.message.StateLayout} numbers the columns. */
     public long value(int column) {
         return record[at + column];
     }

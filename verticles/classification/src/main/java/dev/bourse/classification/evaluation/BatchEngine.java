@@ -1,6 +1,6 @@
 package dev.bourse.classification.evaluation;
 
-import dev.bourse.shared.message.Signal;
+import dev.bourse.market.message.Signal;
 import java.util.List;
 
 /**

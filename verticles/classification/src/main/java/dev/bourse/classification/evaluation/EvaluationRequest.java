@@ -1,9 +1,9 @@
 package dev.bourse.classification.evaluation;
 
 import dev.bourse.classification.engine.StateView;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.message.StateLayout;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.StateLayout;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.bourse.classification.evaluation;
 
-import dev.bourse.shared.calendar.DayPhase;
-import dev.bourse.shared.calendar.TradingCalendar;
-import dev.bourse.shared.calendar.Transition;
+import dev.bourse.market.calendar.DayPhase;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.calendar.Transition;
 import java.time.Duration;
 import java.time.Instant;
 

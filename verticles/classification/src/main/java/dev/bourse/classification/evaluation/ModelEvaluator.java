@@ -1,15 +1,15 @@
 package dev.bourse.classification.evaluation;
 
 import dev.bourse.classification.engine.StateView;
-import dev.bourse.shared.calendar.TradingCalendar;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.Universe;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.message.StateLayout;
-import dev.bourse.shared.model.Model;
-import dev.bourse.shared.model.ModelRows;
+import dev.bourse.classification.model.Model;
+import dev.bourse.classification.model.ModelRows;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.StateLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.bourse.classification.evaluation;
 
 import dev.bourse.classification.engine.StateView;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.Universe;
-import dev.bourse.shared.message.StateColumns;
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.message.StateLayout;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.StateColumns;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.StateLayout;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package dev.bourse.classification.evaluation;
 
 import dev.bourse.classification.engine.StateView;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.message.StateLayout;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.StateLayout;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

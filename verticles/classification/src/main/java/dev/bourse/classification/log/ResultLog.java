@@ -1,8 +1,8 @@
 package dev.bourse.classification.log;
 
-import dev.bourse.shared.instrument.Decimals;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.telemetry.RotatingLog;
+import dev.bourse.market.instrument.Decimals;
+import dev.bourse.market.message.Signal;
+import dev.bourse.platform.telemetry.RotatingLog;
 
 /** Writes the results of engines and their inputs, as lines of {@code name=value}. */
 public final class ResultLog {

@@ -2,7 +2,7 @@ package dev.bourse.classification.partition;
 
 import dev.bourse.classification.engine.Rule;
 import dev.bourse.classification.engine.StateView;
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.instrument.Instrument;
 
 /** Receives the results of engines. The arguments are valid only during the call. */
 public interface ClassListener {

@@ -1,6 +1,6 @@
 package dev.bourse.classification.partition;
 
-import dev.bourse.shared.message.Signal;
+import dev.bourse.market.message.Signal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

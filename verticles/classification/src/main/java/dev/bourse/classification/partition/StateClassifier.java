@@ -2,10 +2,10 @@ package dev.bourse.classification.partition;
 
 import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.engine.StateView;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.platform.partition.Partitions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

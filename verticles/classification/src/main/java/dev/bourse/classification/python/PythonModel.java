@@ -1,10 +1,10 @@
 package dev.bourse.classification.python;
 
-import dev.bourse.shared.flow.Backoff;
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.model.Model;
-import dev.bourse.shared.model.ModelRows;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.classification.model.Model;
+import dev.bourse.classification.model.ModelRows;
+import dev.bourse.market.message.StateField;
+import dev.bourse.platform.flow.Backoff;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.bourse.classification.python;
 
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.Settings;
 import java.time.Duration;
 
 /**

@@ -1,6 +1,6 @@
 package dev.bourse.classification.python;
 
-import dev.bourse.shared.process.ChildProcess;
+import dev.bourse.platform.process.ChildProcess;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.Closeable;

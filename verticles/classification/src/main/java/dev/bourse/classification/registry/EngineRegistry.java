@@ -1,8 +1,8 @@
 package dev.bourse.classification.registry;
 
 import dev.bourse.classification.partition.EngineVersion;
-import dev.bourse.shared.bus.Retry;
-import dev.bourse.shared.redis.RedisLink;
+import dev.bourse.platform.bus.Retry;
+import dev.bourse.platform.redis.RedisLink;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

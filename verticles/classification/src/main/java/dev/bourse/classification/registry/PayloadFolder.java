@@ -1,7 +1,7 @@
 package dev.bourse.classification.registry;
 
 import dev.bourse.classification.partition.EngineVersion;
-import dev.bourse.shared.file.PrivateFiles;
+import dev.bourse.platform.file.PrivateFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -1,7 +1,7 @@
 package dev.bourse.classification.serving;
 
 import dev.bourse.classification.partition.EngineVersion;
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.platform.partition.Partitions;
 import io.vertx.core.MultiMap;
 import io.vertx.core.eventbus.DeliveryOptions;
 import java.util.List;

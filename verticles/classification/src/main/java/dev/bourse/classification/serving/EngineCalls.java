@@ -2,10 +2,10 @@ package dev.bourse.classification.serving;
 
 import dev.bourse.classification.evaluation.EvaluationRequest;
 import dev.bourse.classification.partition.EngineVersion;
-import dev.bourse.shared.flow.Backoff;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.SignalBatch;
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.platform.flow.Backoff;
+import dev.bourse.platform.partition.Partitions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -2,7 +2,7 @@ package dev.bourse.classification.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.message.Signal;
+import dev.bourse.market.message.Signal;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;

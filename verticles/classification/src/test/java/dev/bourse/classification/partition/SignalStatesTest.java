@@ -2,11 +2,11 @@ package dev.bourse.classification.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.message.StateLayout;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.StateLayout;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

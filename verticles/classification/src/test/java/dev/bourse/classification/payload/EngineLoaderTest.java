@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.classification.builtin.RangeEngine;
 import dev.bourse.classification.engine.Engine;
-import dev.bourse.shared.message.StateLayout;
+import dev.bourse.market.message.StateLayout;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

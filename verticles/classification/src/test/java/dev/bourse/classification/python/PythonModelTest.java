@@ -3,11 +3,11 @@ package dev.bourse.classification.python;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bourse.shared.config.LocalSettings;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.model.Model;
-import dev.bourse.shared.model.TextRows;
-import dev.bourse.shared.process.Program;
+import dev.bourse.classification.model.Model;
+import dev.bourse.classification.model.TextRows;
+import dev.bourse.platform.config.LocalSettings;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.process.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package dev.bourse.classification.registry;
 
-import static dev.bourse.shared.cluster.TestNode.await;
+import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.classification.partition.EngineVersion;
+import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.redis.RedisAddress;
+import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.servers.EmbeddedRedis;
-import dev.bourse.shared.process.FreePorts;
-import dev.bourse.shared.redis.RedisAddress;
-import dev.bourse.shared.redis.RedisLink;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

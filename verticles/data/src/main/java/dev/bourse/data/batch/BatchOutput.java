@@ -1,8 +1,8 @@
 package dev.bourse.data.batch;
 
 import dev.bourse.data.resume.FeedPosition;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.TickBatch;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.TickBatch;
 import java.util.Map;
 import java.util.function.Function;
 

@@ -1,7 +1,7 @@
 package dev.bourse.data.batch;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.TickFlags;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;

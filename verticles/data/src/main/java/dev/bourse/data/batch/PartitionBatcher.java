@@ -1,9 +1,9 @@
 package dev.bourse.data.batch;
 
 import dev.bourse.data.resume.FeedPosition;
-import dev.bourse.shared.message.TickBatchBuilder;
-import dev.bourse.shared.message.TickFlags;
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.market.message.TickBatchBuilder;
+import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.partition.Partitions;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

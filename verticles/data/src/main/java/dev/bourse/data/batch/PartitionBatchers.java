@@ -1,6 +1,6 @@
 package dev.bourse.data.batch;
 
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.platform.partition.Partitions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.bourse.data.exchange;
 
 import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.shared.instrument.ExchangeListing;
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.instrument.ExchangeListing;
+import dev.bourse.market.instrument.Instrument;
 import java.math.BigDecimal;
 import java.util.Optional;
 

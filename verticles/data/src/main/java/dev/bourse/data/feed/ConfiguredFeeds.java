@@ -1,6 +1,6 @@
 package dev.bourse.data.feed;
 
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.Settings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import dev.bourse.data.record.RecordCounters;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.output.FollowedOutputs;
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.Settings;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.HashMap;

@@ -8,7 +8,7 @@ import dev.bourse.exchange.follow.ModelStart;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.ExchangeReplacedException;
 import dev.bourse.exchange.output.FollowedOutputs;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.bourse.data.feed;
 
 import dev.bourse.data.record.FeedReport;
 import dev.bourse.data.resume.FeedPosition;
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.Settings;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -33,7 +33,7 @@ public interface Feed {
     }
 
     /**
-     * Opens files or ports. Fails with {@link dev.bourse.shared.config.StartFailure} if the user has to solve the
+     * Opens files or ports. Fails with {@link dev.bourse.platform.config.StartFailure} if the user has to solve the
      * problem. Sends no ticks before the first partition is acquired.
      */
     Future<Void> start(FeedContext context);

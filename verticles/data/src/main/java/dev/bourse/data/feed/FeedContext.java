@@ -1,7 +1,7 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.record.RejectionListener;
-import dev.bourse.shared.cluster.Node;
+import dev.bourse.platform.cluster.Node;
 import io.vertx.core.Context;
 
 /**

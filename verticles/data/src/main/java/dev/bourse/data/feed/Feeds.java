@@ -1,7 +1,7 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.venue.Venue;
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.Settings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.bourse.data.feed;
 
-import dev.bourse.shared.cluster.Node;
+import dev.bourse.platform.cluster.Node;
 import io.vertx.core.http.HttpConnection;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,11 +2,11 @@ package dev.bourse.data.feed;
 
 import dev.bourse.data.vendor.Vendor;
 import dev.bourse.data.vendor.VendorRecordHandler;
-import dev.bourse.shared.config.HostPort;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.config.StartFailure;
-import dev.bourse.shared.http.HttpListener;
-import dev.bourse.shared.http.Tokens;
+import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.http.HttpListener;
+import dev.bourse.platform.http.Tokens;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;

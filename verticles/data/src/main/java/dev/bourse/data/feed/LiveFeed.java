@@ -11,7 +11,7 @@ import dev.bourse.data.vendor.VendorProgress;
 import dev.bourse.data.vendor.VendorRecordHandler;
 import dev.bourse.data.vendor.VendorTarget;
 import dev.bourse.data.vendor.Vendors;
-import dev.bourse.shared.flow.Backoff;
+import dev.bourse.platform.flow.Backoff;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.record.LiveTick;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.message.TickFlags;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -2,10 +2,10 @@ package dev.bourse.data.feed;
 
 import dev.bourse.data.record.InstrumentDirectory;
 import dev.bourse.data.vendor.VendorFields;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.InstrumentDraft;
-import dev.bourse.shared.instrument.InstrumentRegistry;
-import dev.bourse.shared.telemetry.Counter;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.InstrumentDraft;
+import dev.bourse.platform.cluster.registry.InstrumentRegistry;
+import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.NoSuchElementException;

@@ -1,7 +1,7 @@
 package dev.bourse.data.feed;
 
 import com.hazelcast.map.IMap;
-import dev.bourse.shared.cluster.Node;
+import dev.bourse.platform.cluster.Node;
 import io.vertx.core.Future;
 
 /**

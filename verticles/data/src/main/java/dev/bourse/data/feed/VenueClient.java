@@ -2,10 +2,10 @@ package dev.bourse.data.feed;
 
 import dev.bourse.data.venue.JsonValue;
 import dev.bourse.data.venue.Venue;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.flow.Backoff;
-import dev.bourse.shared.http.ExactJson;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.flow.Backoff;
+import dev.bourse.platform.http.ExactJson;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ClientWebSocket;

@@ -1,8 +1,8 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.venue.Venue;
-import dev.bourse.shared.flow.Backoff;
-import dev.bourse.shared.latency.SmoothedLatency;
+import dev.bourse.platform.flow.Backoff;
+import dev.bourse.platform.latency.SmoothedLatency;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.WebSocket;

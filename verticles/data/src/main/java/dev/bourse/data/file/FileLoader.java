@@ -14,7 +14,7 @@ import dev.bourse.data.record.RecordCounters;
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.SymbolCache;
 import dev.bourse.data.record.TickSink;
-import dev.bourse.shared.file.FileFailures;
+import dev.bourse.platform.file.FileFailures;
 import dev.bourse.tables.DuckDb;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,9 +2,9 @@ package dev.bourse.data.file;
 
 import dev.bourse.data.layout.ColumnRole;
 import dev.bourse.data.layout.ReadHints;
-import dev.bourse.shared.config.CalendarOptions;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.instrument.Decimals;
+import dev.bourse.market.instrument.Decimals;
+import dev.bourse.platform.config.CalendarOptions;
+import dev.bourse.platform.config.Settings;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneId;

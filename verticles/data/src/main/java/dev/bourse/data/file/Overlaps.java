@@ -2,7 +2,7 @@ package dev.bourse.data.file;
 
 import dev.bourse.data.layout.FileContent;
 import dev.bourse.data.layout.FileTick;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.message.TickFlags;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.bourse.data.file;
 
 import dev.bourse.data.layout.FileTick;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.message.TickFlags;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.bourse.data.format;
 
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.instrument.Instrument;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package dev.bourse.data.format;
 
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.message.TickFlags;
 
 /**
  * What a US trade counts for, by the sale condition tables of the consolidated tape (CTS and UTP). With several

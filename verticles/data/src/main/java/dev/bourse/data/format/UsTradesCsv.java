@@ -4,7 +4,7 @@ import dev.bourse.data.record.ByteSearch;
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.SymbolCache;
 import dev.bourse.data.record.TickSink;
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.instrument.Instrument;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 

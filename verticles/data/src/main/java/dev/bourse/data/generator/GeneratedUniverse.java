@@ -1,6 +1,6 @@
 package dev.bourse.data.generator;
 
-import dev.bourse.shared.instrument.InstrumentDraft;
+import dev.bourse.market.instrument.InstrumentDraft;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.bourse.data.generator;
 
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.instrument.Instrument;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package dev.bourse.data.generator;
 
-import dev.bourse.shared.instrument.Decimals;
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.instrument.Decimals;
+import dev.bourse.market.instrument.Instrument;
 
 /**
  * The prices and sizes of one instrument at each step, computed from seed, symbol and step only. The return is the

@@ -1,8 +1,8 @@
 package dev.bourse.data.layout;
 
 import dev.bourse.data.format.Digits;
-import dev.bourse.shared.instrument.Decimals;
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.instrument.Decimals;
+import dev.bourse.market.instrument.Instrument;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

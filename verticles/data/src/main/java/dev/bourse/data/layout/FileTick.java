@@ -36,7 +36,7 @@ public final class FileTick {
     public long size;
     public int sizeDecimals;
 
-    /** See {@link dev.bourse.shared.message.TickFlags}. */
+    /** See {@link dev.bourse.market.message.TickFlags}. */
     public int flags;
 
     /** An id that names a trade, but leaves it at its place in the file. */

@@ -1,6 +1,6 @@
 package dev.bourse.data.layout;
 
-import dev.bourse.shared.instrument.Decimals;
+import dev.bourse.market.instrument.Decimals;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

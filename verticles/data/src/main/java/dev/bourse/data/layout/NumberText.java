@@ -3,7 +3,7 @@ package dev.bourse.data.layout;
 import dev.bourse.data.format.Digits;
 import dev.bourse.data.layout.ReadHints.DecimalMark;
 import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.instrument.Instrument;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package dev.bourse.data.layout;
 
-import dev.bourse.shared.calendar.TradingCalendar;
-import dev.bourse.shared.instrument.Decimals;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.instrument.Decimals;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.bourse.data.layout;
 
 import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.message.TickFlags;
 import java.util.Map;
 import java.util.TreeMap;
 

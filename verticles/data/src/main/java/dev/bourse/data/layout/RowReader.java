@@ -2,7 +2,7 @@ package dev.bourse.data.layout;
 
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.SymbolCache;
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.instrument.Instrument;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;

@@ -2,9 +2,9 @@ package dev.bourse.data.layout;
 
 import dev.bourse.data.format.Digits;
 import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.shared.instrument.Decimals;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.instrument.Decimals;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.TickFlags;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;

@@ -3,7 +3,7 @@ package dev.bourse.data.layout;
 import dev.bourse.data.format.Digits;
 import dev.bourse.data.format.SaleConditions;
 import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.message.TickFlags;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package dev.bourse.data.record;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.InstrumentDraft;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.InstrumentDraft;
 import java.util.Optional;
 
 /** Finds the instruments for the symbols of feeds. Safe for all threads. */

@@ -1,6 +1,6 @@
 package dev.bourse.data.record;
 
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.message.TickFlags;
 import org.jspecify.annotations.Nullable;
 
 /**

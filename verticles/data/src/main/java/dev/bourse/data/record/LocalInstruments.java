@@ -1,8 +1,8 @@
 package dev.bourse.data.record;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.InstrumentDraft;
-import dev.bourse.shared.instrument.Universe;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.InstrumentDraft;
+import dev.bourse.market.instrument.Universe;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,7 +1,7 @@
 package dev.bourse.data.record;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.InstrumentDraft;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.InstrumentDraft;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;

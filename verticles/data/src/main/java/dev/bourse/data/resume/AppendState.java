@@ -1,6 +1,6 @@
 package dev.bourse.data.resume;
 
-import dev.bourse.shared.log.AppendResult;
+import dev.bourse.platform.log.AppendResult;
 
 /**
  * State of the appends to the log of one partition, with one append at a time. Decides what to do after each answer. An

@@ -1,11 +1,11 @@
 package dev.bourse.data.resume;
 
-import dev.bourse.shared.log.LogEntry;
-import dev.bourse.shared.log.LogHead;
-import dev.bourse.shared.message.Batch;
-import dev.bourse.shared.message.BatchCodec;
-import dev.bourse.shared.message.TickBatch;
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.market.message.Batch;
+import dev.bourse.market.message.BatchCodec;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.platform.log.LogEntry;
+import dev.bourse.platform.log.LogHead;
+import dev.bourse.platform.partition.Partitions;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.bourse.data.resume;
 
-import dev.bourse.shared.flow.StallDetector;
+import dev.bourse.platform.flow.StallDetector;
 import java.util.ArrayDeque;
 
 /**

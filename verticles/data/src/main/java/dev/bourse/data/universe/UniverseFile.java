@@ -4,7 +4,7 @@ import dev.bourse.data.record.FeedReport;
 import dev.bourse.data.record.RecordCounters;
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.RejectionListener;
-import dev.bourse.shared.instrument.InstrumentDraft;
+import dev.bourse.market.instrument.InstrumentDraft;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

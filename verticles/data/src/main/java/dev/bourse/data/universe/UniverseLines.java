@@ -2,9 +2,9 @@ package dev.bourse.data.universe;
 
 import dev.bourse.data.format.Digits;
 import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.shared.instrument.Decimals;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.InstrumentDraft;
+import dev.bourse.market.instrument.Decimals;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.InstrumentDraft;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.bourse.data.venue.VenueEvent.Checksum;
 import dev.bourse.data.venue.VenueEvent.Level;
 import dev.bourse.data.venue.VenueEvent.Levels;
 import dev.bourse.data.venue.VenueEvent.Trade;
-import dev.bourse.shared.instrument.Decimals;
+import dev.bourse.market.instrument.Decimals;
 import io.aeron.Subscription;
 import io.vertx.redis.client.Request;
 import java.math.BigDecimal;

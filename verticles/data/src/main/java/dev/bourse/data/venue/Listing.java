@@ -1,6 +1,6 @@
 package dev.bourse.data.venue;
 
-import dev.bourse.shared.instrument.InstrumentDraft;
+import dev.bourse.market.instrument.InstrumentDraft;
 import java.math.BigDecimal;
 
 /**

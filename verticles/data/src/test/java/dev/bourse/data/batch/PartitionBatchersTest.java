@@ -3,10 +3,10 @@ package dev.bourse.data.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.resume.FeedPosition;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.TickBatch;
-import dev.bourse.shared.message.TickFlags;
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.partition.Partitions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

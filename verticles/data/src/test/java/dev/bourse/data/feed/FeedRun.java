@@ -3,9 +3,9 @@ package dev.bourse.data.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.record.RejectionListener;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.instrument.InstrumentRegistry;
+import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.cluster.registry.InstrumentRegistry;
+import dev.bourse.platform.config.Settings;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

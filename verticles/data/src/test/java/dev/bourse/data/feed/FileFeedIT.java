@@ -1,13 +1,13 @@
 package dev.bourse.data.feed;
 
-import static dev.bourse.shared.cluster.TestNode.await;
+import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.CountedFile;
 import dev.bourse.data.resume.FeedPosition;
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.instrument.InstrumentDraft;
+import dev.bourse.market.instrument.InstrumentDraft;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.cluster.TestNode;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.instrument.InstrumentDraft;
+import dev.bourse.market.instrument.InstrumentDraft;
+import dev.bourse.platform.cluster.TestNode;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;

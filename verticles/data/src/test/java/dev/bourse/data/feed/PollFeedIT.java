@@ -2,9 +2,9 @@ package dev.bourse.data.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.cluster.TestNode;
-import dev.bourse.shared.instrument.InstrumentDraft;
+import dev.bourse.market.instrument.InstrumentDraft;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.cluster.TestNode;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpServer;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.record.LocalInstruments;
 import dev.bourse.data.record.Rejection;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.Universe;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.config.Settings;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.Zstd;
 import dev.bourse.data.record.LocalInstruments;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.Universe;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.platform.config.Settings;
 import dev.bourse.tables.DuckDb;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.bourse.data.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.layout.FileTick;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.message.TickFlags;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package dev.bourse.data.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.instrument.Decimals;
+import dev.bourse.market.instrument.Decimals;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

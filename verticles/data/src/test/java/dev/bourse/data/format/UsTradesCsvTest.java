@@ -6,7 +6,7 @@ import dev.bourse.data.record.LocalInstruments;
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.SymbolCache;
 import dev.bourse.data.record.TickSink;
-import dev.bourse.shared.instrument.Universe;
+import dev.bourse.market.instrument.Universe;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,9 +2,9 @@ package dev.bourse.data.generator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.InstrumentDraft;
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.InstrumentDraft;
+import dev.bourse.platform.partition.Partitions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -2,8 +2,8 @@ package dev.bourse.data.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.Universe;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;

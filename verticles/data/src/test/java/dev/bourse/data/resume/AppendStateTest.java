@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.data.resume.AppendState.Decision;
-import dev.bourse.shared.log.AppendResult.Outcome;
+import dev.bourse.platform.log.AppendResult.Outcome;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.data.file.SharedData;
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.RejectionListener;
-import dev.bourse.shared.instrument.InstrumentDraft;
+import dev.bourse.market.instrument.InstrumentDraft;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

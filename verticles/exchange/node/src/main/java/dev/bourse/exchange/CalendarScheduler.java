@@ -7,7 +7,7 @@ import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.exchange.core.PlannedMarket;
 import dev.bourse.exchange.schedule.SchedulePlanner;
 import dev.bourse.exchange.sequencer.SequencerNode;
-import dev.bourse.shared.calendar.TradingCalendar;
+import dev.bourse.market.calendar.TradingCalendar;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.bourse.exchange;
 
-import dev.bourse.shared.launch.Application;
+import dev.bourse.platform.launch.Application;
 
 /** The main class of the exchange's jar. It runs a node of the exchange or one of the exchange's tools. */
 public final class ExchangeApplication {

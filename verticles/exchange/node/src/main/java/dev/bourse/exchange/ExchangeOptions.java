@@ -7,7 +7,7 @@ import dev.bourse.exchange.sequencer.NodeOptions.JournalOptions;
 import dev.bourse.exchange.sequencer.NodeOptions.NodeResources;
 import dev.bourse.exchange.sequencer.NodeOptions.NodeTimeouts;
 import dev.bourse.exchange.sequencer.NodeOptions.SessionOptions;
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
 

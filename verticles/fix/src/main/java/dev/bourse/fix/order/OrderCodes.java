@@ -2,7 +2,7 @@ package dev.bourse.fix.order;
 
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.TimeInForce;
-import dev.bourse.shared.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.ErrorCode;
 import quickfix.field.CxlRejReason;
 import quickfix.field.OrdRejReason;
 import quickfix.field.OrdType;

@@ -2,8 +2,8 @@ package dev.bourse.fix.order;
 
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.gateway.access.Call;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import java.util.List;
 import java.util.Optional;
 import quickfix.field.ExecID;

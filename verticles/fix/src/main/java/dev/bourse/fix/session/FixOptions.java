@@ -1,8 +1,8 @@
 package dev.bourse.fix.session;
 
 import dev.bourse.gateway.GatewayOptions;
-import dev.bourse.shared.config.HostPort;
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.config.Settings;
 import java.time.Duration;
 
 /**

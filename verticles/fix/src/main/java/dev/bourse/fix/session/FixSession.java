@@ -9,7 +9,7 @@ import dev.bourse.fix.store.GroupCommit;
 import dev.bourse.fix.store.SessionEntry;
 import dev.bourse.fix.store.SessionPosition;
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Promise;
 import java.util.List;
 import org.slf4j.Logger;

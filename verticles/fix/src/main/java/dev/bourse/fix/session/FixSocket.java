@@ -1,7 +1,7 @@
 package dev.bourse.fix.session;
 
 import dev.bourse.fix.message.FixFramer;
-import dev.bourse.shared.http.limit.Address;
+import dev.bourse.platform.http.limit.Address;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -2,7 +2,7 @@ package dev.bourse.fix.session;
 
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.FixFrames;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.slf4j.Logger;

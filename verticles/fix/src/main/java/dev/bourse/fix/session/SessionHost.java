@@ -3,9 +3,9 @@ package dev.bourse.fix.session;
 import dev.bourse.fix.store.GroupCommit;
 import dev.bourse.fix.store.SessionTables;
 import dev.bourse.gateway.GatewayParts;
-import dev.bourse.shared.telemetry.Counter;
-import dev.bourse.shared.telemetry.Telemetry;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
 import java.util.List;
 
 /** What all sessions of a process share. Use it on the gateway's context. */

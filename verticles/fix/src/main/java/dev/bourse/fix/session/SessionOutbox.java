@@ -3,7 +3,7 @@ package dev.bourse.fix.session;
 import dev.bourse.fix.message.FixFrames;
 import dev.bourse.fix.store.SessionPosition;
 import dev.bourse.fix.store.SessionTables;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;

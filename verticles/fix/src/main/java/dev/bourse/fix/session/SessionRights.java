@@ -7,10 +7,10 @@ import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.service.CancelOnDisconnect;
-import dev.bourse.shared.http.limit.TokenBucket;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.http.limit.TokenBucket;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the gateway what the client of a session may do, for each message anew. Runs on the gateway's context. */

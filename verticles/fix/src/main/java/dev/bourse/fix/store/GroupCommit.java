@@ -1,7 +1,7 @@
 package dev.bourse.fix.store;
 
-import dev.bourse.shared.telemetry.Counter;
-import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Telemetry;
 import io.vertx.core.Context;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.bourse.gateway.algorithm;
 import dev.bourse.gateway.venue.ChildOrder;
 import dev.bourse.gateway.venue.ChildResult;
 import dev.bourse.gateway.venue.FillTotals;
-import dev.bourse.shared.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.ErrorCode;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;

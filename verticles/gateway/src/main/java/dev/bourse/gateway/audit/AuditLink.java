@@ -1,6 +1,6 @@
 package dev.bourse.gateway.audit;
 
-import dev.bourse.shared.access.Secret;
+import dev.bourse.platform.access.Secret;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package dev.bourse.gateway.identity;
 
-import dev.bourse.shared.access.EndedSessions;
-import dev.bourse.shared.access.SigningKey;
+import dev.bourse.platform.access.EndedSessions;
+import dev.bourse.platform.access.SigningKey;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.bourse.gateway.identity;
 
 import dev.bourse.gateway.access.Scope;
-import dev.bourse.shared.http.limit.Address;
-import dev.bourse.shared.http.limit.Network;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.Network;
 import java.util.List;
 import java.util.Set;
 

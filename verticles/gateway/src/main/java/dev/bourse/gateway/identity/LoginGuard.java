@@ -1,6 +1,6 @@
 package dev.bourse.gateway.identity;
 
-import dev.bourse.shared.http.limit.Address;
+import dev.bourse.platform.http.limit.Address;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

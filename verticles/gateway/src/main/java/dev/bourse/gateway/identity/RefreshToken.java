@@ -1,6 +1,6 @@
 package dev.bourse.gateway.identity;
 
-import dev.bourse.shared.access.Secret;
+import dev.bourse.platform.access.Secret;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

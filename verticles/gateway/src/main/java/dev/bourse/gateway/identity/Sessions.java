@@ -1,12 +1,12 @@
 package dev.bourse.gateway.identity;
 
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.shared.access.AccessToken;
-import dev.bourse.shared.access.Secret;
-import dev.bourse.shared.access.SigningKey;
-import dev.bourse.shared.access.VerifyingKey;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.access.AccessToken;
+import dev.bourse.platform.access.Secret;
+import dev.bourse.platform.access.SigningKey;
+import dev.bourse.platform.access.VerifyingKey;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

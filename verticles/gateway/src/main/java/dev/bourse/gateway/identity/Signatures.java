@@ -1,10 +1,10 @@
 package dev.bourse.gateway.identity;
 
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.shared.access.Secret;
-import dev.bourse.shared.http.limit.Address;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.access.Secret;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -1,6 +1,6 @@
 package dev.bourse.gateway.identity;
 
-import dev.bourse.shared.access.Role;
+import dev.bourse.platform.access.Role;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package dev.bourse.gateway.link;
 
 import dev.bourse.exchange.client.ExchangeAnswer;
-import dev.bourse.shared.telemetry.Hop;
-import dev.bourse.shared.telemetry.Telemetry;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.telemetry.Hop;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
 
 /** Divides the time from a command to its answer into hops, by the leader's times in the answer. Thread-safe. */
 public final class CommandLatency {

@@ -10,7 +10,7 @@ import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

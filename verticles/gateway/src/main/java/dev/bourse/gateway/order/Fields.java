@@ -1,8 +1,8 @@
 package dev.bourse.gateway.order;
 
 import dev.bourse.gateway.model.Step;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;

@@ -4,8 +4,8 @@ import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Step;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import java.math.BigDecimal;
 import java.util.List;
 

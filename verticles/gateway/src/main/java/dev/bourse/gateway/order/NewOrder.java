@@ -11,8 +11,8 @@ import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Step;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import java.util.List;
 
 /**

@@ -2,8 +2,8 @@ package dev.bourse.gateway.order;
 
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.gateway.model.ListedInstrument;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the exchange's reasons for a rejection to errors. */

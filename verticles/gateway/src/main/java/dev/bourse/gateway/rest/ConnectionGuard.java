@@ -1,12 +1,12 @@
 package dev.bourse.gateway.rest;
 
-import dev.bourse.shared.http.TrustedProxies;
-import dev.bourse.shared.http.limit.Address;
-import dev.bourse.shared.http.limit.AddressRules;
-import dev.bourse.shared.http.limit.Connections;
-import dev.bourse.shared.telemetry.Counter;
-import dev.bourse.shared.telemetry.Telemetry;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.http.TrustedProxies;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.AddressRules;
+import dev.bourse.platform.http.limit.Connections;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package dev.bourse.gateway.rest;
 
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.shared.http.limit.Address;
-import dev.bourse.shared.http.limit.TokenBuckets;
-import dev.bourse.shared.telemetry.Counter;
-import dev.bourse.shared.telemetry.Telemetry;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.TokenBuckets;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
 
 /**
  * Limits the rate of calls per address and per caller. A caller is an API key, or a user with all sessions. Runs on the

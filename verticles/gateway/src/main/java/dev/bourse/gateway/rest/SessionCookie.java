@@ -1,9 +1,9 @@
 package dev.bourse.gateway.rest;
 
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.shared.http.Reply;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpServerRequest;

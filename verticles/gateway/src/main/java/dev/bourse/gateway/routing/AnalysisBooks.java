@@ -1,9 +1,9 @@
 package dev.bourse.gateway.routing;
 
 import dev.bourse.gateway.venue.VenueQuotes;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.http.Origin;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.http.Origin;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -12,7 +12,7 @@ import dev.bourse.gateway.venue.GlobalBook;
 import dev.bourse.gateway.venue.RouteRequest;
 import dev.bourse.gateway.venue.RoutingDecision;
 import dev.bourse.gateway.venue.VenueQuotes;
-import dev.bourse.shared.access.Secret;
+import dev.bourse.platform.access.Secret;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.bourse.gateway.routing;
 
 import dev.bourse.gateway.port.ParentStore;
-import dev.bourse.shared.http.problem.Problem;
-import dev.bourse.shared.telemetry.Counter;
-import dev.bourse.shared.telemetry.Telemetry;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.function.BooleanSupplier;

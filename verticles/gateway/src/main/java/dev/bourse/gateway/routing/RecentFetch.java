@@ -1,6 +1,6 @@
 package dev.bourse.gateway.routing;
 
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

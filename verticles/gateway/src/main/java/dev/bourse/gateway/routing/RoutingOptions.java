@@ -1,7 +1,7 @@
 package dev.bourse.gateway.routing;
 
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.http.Origin;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.Origin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -7,7 +7,7 @@ import dev.bourse.gateway.venue.GlobalBook;
 import dev.bourse.gateway.venue.RouteRequest;
 import dev.bourse.gateway.venue.RoutingDecision;
 import dev.bourse.gateway.venue.VenueQuotes;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -2,11 +2,11 @@ package dev.bourse.gateway.service;
 
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.identity.Users;
-import dev.bourse.shared.access.Role;
-import dev.bourse.shared.http.Reply;
-import dev.bourse.shared.http.limit.TokenBucket;
-import dev.bourse.shared.http.limit.TokenBuckets;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.limit.TokenBucket;
+import dev.bourse.platform.http.limit.TokenBuckets;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.bourse.gateway.service;
 
 import dev.bourse.gateway.order.CommittedAnswer;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.util.concurrent.ThreadLocalRandom;
 

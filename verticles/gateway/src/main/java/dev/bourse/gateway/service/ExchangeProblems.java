@@ -1,8 +1,8 @@
 package dev.bourse.gateway.service;
 
 import dev.bourse.gateway.port.ExchangeFailure;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 
 /** The errors for clients if the exchange does not answer, or if the read model is behind. */
 final class ExchangeProblems {

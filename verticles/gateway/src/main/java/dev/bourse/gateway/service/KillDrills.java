@@ -1,13 +1,13 @@
 package dev.bourse.gateway.service;
 
 import dev.bourse.gateway.system.KillDrill;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
-import dev.bourse.shared.management.ProcessSurvey;
-import dev.bourse.shared.redis.RedisLink;
-import dev.bourse.shared.survey.ProcessReport;
-import dev.bourse.shared.survey.Question;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.management.ProcessSurvey;
+import dev.bourse.platform.redis.RedisLink;
+import dev.bourse.platform.survey.ProcessReport;
+import dev.bourse.platform.survey.Question;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.Json;

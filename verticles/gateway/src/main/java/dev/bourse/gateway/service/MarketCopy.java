@@ -3,7 +3,7 @@ package dev.bourse.gateway.service;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Rules;
-import dev.bourse.shared.redis.RedisLink;
+import dev.bourse.platform.redis.RedisLink;
 import io.vertx.core.Future;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;

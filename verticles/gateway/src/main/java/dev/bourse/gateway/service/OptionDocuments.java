@@ -12,7 +12,7 @@ import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewOrder;
 import dev.bourse.gateway.order.Rejections;
-import dev.bourse.shared.http.Responses;
+import dev.bourse.platform.http.Responses;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import org.agrona.concurrent.UnsafeBuffer;

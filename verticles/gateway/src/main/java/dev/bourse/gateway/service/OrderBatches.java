@@ -4,7 +4,7 @@ import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.service.OrderCalls.Prepared;
-import dev.bourse.shared.http.Reply;
+import dev.bourse.platform.http.Reply;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,10 +1,10 @@
 package dev.bourse.gateway.service;
 
 import dev.bourse.gateway.identity.Password;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
-import dev.bourse.shared.telemetry.Counter;
-import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Telemetry;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.security.SecureRandom;

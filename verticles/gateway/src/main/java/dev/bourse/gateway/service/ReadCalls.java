@@ -7,7 +7,7 @@ import dev.bourse.gateway.model.EventRing;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReference;
-import dev.bourse.shared.http.Reply;
+import dev.bourse.platform.http.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -2,7 +2,7 @@ package dev.bourse.gateway.service;
 
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.shared.http.limit.Address;
+import dev.bourse.platform.http.limit.Address;
 
 /**
  * A call and its caller.

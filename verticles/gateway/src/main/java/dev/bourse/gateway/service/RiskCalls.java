@@ -11,10 +11,10 @@ import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.gateway.order.PartialUpdate;
-import dev.bourse.shared.access.Role;
-import dev.bourse.shared.http.Reply;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 

@@ -5,7 +5,7 @@ import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.UserCredentials;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.port.UserStore;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 
 /**
  * Applies changes of users to their sessions and connections, also changes by other gateways. Sessions end when the

@@ -6,8 +6,8 @@ import dev.bourse.gateway.service.CancelOnDisconnect;
 import dev.bourse.gateway.service.Documents;
 import dev.bourse.gateway.service.EventStreams.EventSink;
 import dev.bourse.gateway.service.EventStreams.EventStream;
-import dev.bourse.shared.http.limit.Address;
-import dev.bourse.shared.http.socket.WebSocketConnection;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.socket.WebSocketConnection;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 

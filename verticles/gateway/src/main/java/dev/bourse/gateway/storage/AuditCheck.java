@@ -2,7 +2,7 @@ package dev.bourse.gateway.storage;
 
 import dev.bourse.gateway.audit.AuditLink;
 import dev.bourse.gateway.port.AuditLog.Check;
-import dev.bourse.shared.access.Secret;
+import dev.bourse.platform.access.Secret;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;

@@ -1,8 +1,8 @@
 package dev.bourse.gateway.storage;
 
 import dev.bourse.gateway.port.DocumentStore;
-import dev.bourse.shared.access.EncryptionKey;
-import dev.bourse.shared.access.Secret;
+import dev.bourse.platform.access.EncryptionKey;
+import dev.bourse.platform.access.Secret;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

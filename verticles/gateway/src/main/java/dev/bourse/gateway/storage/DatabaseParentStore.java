@@ -1,8 +1,8 @@
 package dev.bourse.gateway.storage;
 
 import dev.bourse.gateway.port.ParentStore;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.Tuple;

@@ -1,8 +1,8 @@
 package dev.bourse.gateway.storage;
 
-import dev.bourse.shared.access.Secret;
-import dev.bourse.shared.config.StartFailure;
-import dev.bourse.shared.file.PrivateFiles;
+import dev.bourse.platform.access.Secret;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

@@ -1,8 +1,8 @@
 package dev.bourse.gateway.system;
 
-import dev.bourse.shared.latency.BurstWindows;
-import dev.bourse.shared.latency.FlowHop;
-import dev.bourse.shared.survey.Question;
+import dev.bourse.platform.latency.BurstWindows;
+import dev.bourse.platform.latency.FlowHop;
+import dev.bourse.platform.survey.Question;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;

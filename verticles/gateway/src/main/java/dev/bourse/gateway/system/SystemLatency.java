@@ -1,10 +1,10 @@
 package dev.bourse.gateway.system;
 
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.shared.latency.Distribution;
-import dev.bourse.shared.latency.FlowHop;
-import dev.bourse.shared.survey.LatencyReport;
-import dev.bourse.shared.survey.MeterValue;
+import dev.bourse.platform.latency.Distribution;
+import dev.bourse.platform.latency.FlowHop;
+import dev.bourse.platform.survey.LatencyReport;
+import dev.bourse.platform.survey.MeterValue;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.bourse.gateway.system;
 
-import dev.bourse.shared.survey.MeterValue;
-import dev.bourse.shared.survey.ProcessReport;
+import dev.bourse.platform.survey.MeterValue;
+import dev.bourse.platform.survey.ProcessReport;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

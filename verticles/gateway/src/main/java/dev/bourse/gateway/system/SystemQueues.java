@@ -1,6 +1,6 @@
 package dev.bourse.gateway.system;
 
-import dev.bourse.shared.survey.ProcessReport;
+import dev.bourse.platform.survey.ProcessReport;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

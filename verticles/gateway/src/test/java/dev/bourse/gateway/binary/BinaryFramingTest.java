@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.client.protocol.Liquidity;
 import dev.bourse.client.protocol.RejectedEncoder;
-import dev.bourse.shared.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.ErrorCode;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.parsetools.RecordParser;
 import java.util.ArrayList;

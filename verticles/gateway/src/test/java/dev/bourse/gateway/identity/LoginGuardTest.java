@@ -2,7 +2,7 @@ package dev.bourse.gateway.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.http.limit.Address;
+import dev.bourse.platform.http.limit.Address;
 import org.junit.jupiter.api.Test;
 
 /** Guessing passwords is slow for the attacker, and does not lock the user. */

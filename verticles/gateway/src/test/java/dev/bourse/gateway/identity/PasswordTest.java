@@ -3,7 +3,7 @@ package dev.bourse.gateway.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.http.problem.Problem;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 

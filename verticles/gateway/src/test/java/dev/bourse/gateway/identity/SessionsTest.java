@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.shared.access.AccessToken;
-import dev.bourse.shared.access.Role;
-import dev.bourse.shared.access.Secret;
-import dev.bourse.shared.access.SessionReader;
-import dev.bourse.shared.access.SigningKey;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.access.AccessToken;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.access.Secret;
+import dev.bourse.platform.access.SessionReader;
+import dev.bourse.platform.access.SigningKey;
+import dev.bourse.platform.http.problem.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -6,7 +6,7 @@ import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.DayOverride;
 import dev.bourse.exchange.schedule.SchedulePlanner;
-import dev.bourse.shared.calendar.TradingCalendar;
+import dev.bourse.market.calendar.TradingCalendar;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;

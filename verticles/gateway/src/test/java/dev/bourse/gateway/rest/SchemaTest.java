@@ -2,12 +2,12 @@ package dev.bourse.gateway.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.http.Contract;
-import dev.bourse.shared.http.ContractCalls;
-import dev.bourse.shared.http.ExactJson;
-import dev.bourse.shared.http.OpenApiLibrary;
-import dev.bourse.shared.http.Schema;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.http.Contract;
+import dev.bourse.platform.http.ContractCalls;
+import dev.bourse.platform.http.ExactJson;
+import dev.bourse.platform.http.OpenApiLibrary;
+import dev.bourse.platform.http.Schema;
+import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.Json;

@@ -12,7 +12,7 @@ import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.port.ParentStore;
 import dev.bourse.gateway.routing.Faults.Fault;
-import dev.bourse.shared.telemetry.PrometheusTelemetry;
+import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigDecimal;

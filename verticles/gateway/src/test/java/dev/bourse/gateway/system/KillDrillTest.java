@@ -2,8 +2,8 @@ package dev.bourse.gateway.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.survey.MeterValue;
-import dev.bourse.shared.survey.ProcessReport;
+import dev.bourse.platform.survey.MeterValue;
+import dev.bourse.platform.survey.ProcessReport;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,11 +2,11 @@ package dev.bourse.gateway.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.latency.Distribution;
-import dev.bourse.shared.latency.FlowHop;
-import dev.bourse.shared.survey.LatencyReport;
-import dev.bourse.shared.survey.MeterValue;
-import dev.bourse.shared.survey.Question;
+import dev.bourse.platform.latency.Distribution;
+import dev.bourse.platform.latency.FlowHop;
+import dev.bourse.platform.survey.LatencyReport;
+import dev.bourse.platform.survey.MeterValue;
+import dev.bourse.platform.survey.Question;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package dev.bourse.history.query;
 
 import dev.bourse.history.storage.HistoryFolder;
-import dev.bourse.shared.file.PrivateFiles;
-import dev.bourse.shared.process.ChildProcess;
-import dev.bourse.shared.process.JavaCommand;
+import dev.bourse.platform.file.PrivateFiles;
+import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.JavaCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.bourse.history.query;
 
 import dev.bourse.history.table.HistorySql;
-import dev.bourse.shared.bar.Period;
-import dev.bourse.shared.bus.TradeCandle;
-import dev.bourse.shared.bus.TradeCandleRequest;
-import dev.bourse.shared.calendar.TradingCalendar;
+import dev.bourse.market.bar.Period;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.platform.bus.TradeCandle;
+import dev.bourse.platform.bus.TradeCandleRequest;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.util.List;

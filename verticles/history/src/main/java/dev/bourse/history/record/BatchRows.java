@@ -1,14 +1,14 @@
 package dev.bourse.history.record;
 
-import dev.bourse.shared.instrument.Decimals;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.Universe;
-import dev.bourse.shared.message.Batch;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.SignalBatch;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.TickBatch;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.instrument.Decimals;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.Batch;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.market.message.TickFlags;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;

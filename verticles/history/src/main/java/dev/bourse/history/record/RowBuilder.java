@@ -1,7 +1,7 @@
 package dev.bourse.history.record;
 
 import dev.bourse.history.table.HistorySql;
-import dev.bourse.shared.instrument.Decimals;
+import dev.bourse.market.instrument.Decimals;
 
 /** Builds the lines of a text file. Used by one thread. */
 public final class RowBuilder {

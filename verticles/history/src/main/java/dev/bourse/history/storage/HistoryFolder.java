@@ -4,7 +4,7 @@ import dev.bourse.history.table.HistoryFiles;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.history.table.Segments;
-import dev.bourse.shared.file.PrivateFiles;
+import dev.bourse.platform.file.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

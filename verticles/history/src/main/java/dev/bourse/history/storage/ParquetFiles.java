@@ -5,7 +5,7 @@ import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.history.table.Segments;
 import dev.bourse.history.table.TickSql;
-import dev.bourse.shared.file.PrivateFiles;
+import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.tables.DuckDb;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.bourse.history.table;
 
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.message.TickFlags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package dev.bourse.history.table;
 
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.message.TickFlags;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 

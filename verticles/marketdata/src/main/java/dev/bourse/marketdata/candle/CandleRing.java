@@ -2,8 +2,8 @@ package dev.bourse.marketdata.candle;
 
 import dev.bourse.exchange.snapshot.StateReader;
 import dev.bourse.exchange.snapshot.StateWriter;
-import dev.bourse.shared.bar.Period;
-import dev.bourse.shared.calendar.TradingCalendar;
+import dev.bourse.market.bar.Period;
+import dev.bourse.market.calendar.TradingCalendar;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import dev.bourse.marketdata.market.MarketListener;
 import dev.bourse.marketdata.market.MarketModel;
 import dev.bourse.marketdata.protocol.MessageHeaderDecoder;
 import dev.bourse.marketdata.protocol.RetransmitRequestDecoder;
-import dev.bourse.shared.http.limit.TokenBuckets;
+import dev.bourse.platform.http.limit.TokenBuckets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;

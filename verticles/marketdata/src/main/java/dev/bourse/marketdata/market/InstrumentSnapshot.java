@@ -1,9 +1,9 @@
 package dev.bourse.marketdata.market;
 
 import dev.bourse.exchange.book.InstrumentDefinition;
+import dev.bourse.market.bar.Period;
 import dev.bourse.marketdata.candle.Candle;
 import dev.bourse.marketdata.trade.DayStatistics.Day;
-import dev.bourse.shared.bar.Period;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

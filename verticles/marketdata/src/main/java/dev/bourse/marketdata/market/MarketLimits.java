@@ -1,8 +1,8 @@
 package dev.bourse.marketdata.market;
 
+import dev.bourse.market.bar.Period;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.marketdata.candle.Candles;
-import dev.bourse.shared.bar.Period;
-import dev.bourse.shared.calendar.TradingCalendar;
 import java.util.Map;
 
 /**

@@ -2,7 +2,7 @@ package dev.bourse.marketdata.multicast;
 
 import dev.bourse.marketdata.feed.FeedSectors;
 import dev.bourse.marketdata.feed.MulticastReport;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import io.aeron.Aeron;
 import java.io.File;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.bourse.marketdata.multicast;
 
 import dev.bourse.marketdata.feed.FeedPublisher;
 import dev.bourse.marketdata.feed.FeedSectors;
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.Settings;
 import java.util.List;
 import org.agrona.BitUtil;
 

@@ -5,7 +5,7 @@ import dev.bourse.marketdata.feed.MessageStream;
 import dev.bourse.marketdata.market.MarketListener;
 import dev.bourse.marketdata.market.MarketModel;
 import dev.bourse.marketdata.reader.MarketReader;
-import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.platform.telemetry.Telemetry;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;

@@ -6,7 +6,7 @@ import dev.bourse.exchange.journal.JournalException;
 import dev.bourse.exchange.journal.JournalReader;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.OutputReplay;
-import dev.bourse.shared.config.StartFailure;
+import dev.bourse.platform.config.StartFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 

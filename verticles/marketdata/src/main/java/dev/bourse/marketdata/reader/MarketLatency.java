@@ -1,8 +1,8 @@
 package dev.bourse.marketdata.reader;
 
-import dev.bourse.shared.telemetry.Hop;
-import dev.bourse.shared.telemetry.Telemetry;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.telemetry.Hop;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
 
 /** Measures the hops of the exchange's outputs in market data. Used by the market's thread. */
 public final class MarketLatency {

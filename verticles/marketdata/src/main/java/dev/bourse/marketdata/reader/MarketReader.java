@@ -5,7 +5,7 @@ import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.marketdata.market.MarketModel;
 import dev.bourse.marketdata.publish.LatestSnapshots;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import java.util.function.Supplier;
 
 /**

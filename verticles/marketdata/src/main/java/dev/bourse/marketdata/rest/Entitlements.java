@@ -1,9 +1,9 @@
 package dev.bourse.marketdata.rest;
 
-import dev.bourse.shared.access.SessionReader;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.access.SessionReader;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -2,8 +2,8 @@ package dev.bourse.marketdata.rest;
 
 import dev.bourse.marketdata.market.InstrumentSnapshot;
 import dev.bourse.marketdata.publish.LatestSnapshots;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.bourse.marketdata.rest;
 
 import dev.bourse.marketdata.market.InstrumentSnapshot;
-import dev.bourse.shared.http.ApiRequest;
-import dev.bourse.shared.http.Contract;
-import dev.bourse.shared.http.ContractRouter;
-import dev.bourse.shared.http.Operations;
-import dev.bourse.shared.http.Reply;
-import dev.bourse.shared.http.Requests;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.http.ApiRequest;
+import dev.bourse.platform.http.Contract;
+import dev.bourse.platform.http.ContractRouter;
+import dev.bourse.platform.http.Operations;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.Requests;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;

@@ -1,6 +1,7 @@
 package dev.bourse.marketdata.rest;
 
 import dev.bourse.exchange.book.InstrumentDefinition;
+import dev.bourse.market.bar.Period;
 import dev.bourse.marketdata.candle.Candle;
 import dev.bourse.marketdata.candle.CandleRing;
 import dev.bourse.marketdata.market.BookHistory;
@@ -10,11 +11,10 @@ import dev.bourse.marketdata.market.MarketModel;
 import dev.bourse.marketdata.reader.MarketReader;
 import dev.bourse.marketdata.trade.Trade;
 import dev.bourse.marketdata.trade.TradeRing;
-import dev.bourse.shared.bar.Period;
-import dev.bourse.shared.bus.TradeCandle;
-import dev.bourse.shared.bus.TradeCandleRequest;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.bus.TradeCandle;
+import dev.bourse.platform.bus.TradeCandleRequest;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,8 +1,8 @@
 package dev.bourse.marketdata.rest;
 
-import dev.bourse.shared.http.ApiRequest;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.http.ApiRequest;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 
 /** The parameters of a request that conforms to the OpenAPI contract, with checks that the contract cannot express. */
 record Query(ApiRequest request) {

@@ -1,11 +1,11 @@
 package dev.bourse.marketdata.stream;
 
+import dev.bourse.market.instrument.SymbolPattern;
 import dev.bourse.marketdata.candle.Candle;
 import dev.bourse.marketdata.market.InstrumentSnapshot;
 import dev.bourse.marketdata.publish.LatestSnapshots;
 import dev.bourse.marketdata.publish.TradeBatch;
-import dev.bourse.shared.flow.ClientConnection;
-import dev.bourse.shared.instrument.SymbolPattern;
+import dev.bourse.platform.flow.ClientConnection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.bourse.marketdata.stream;
 
 import dev.bourse.marketdata.publish.LatestSnapshots;
 import dev.bourse.marketdata.publish.TradeBatch;
-import dev.bourse.shared.flow.ClientConnection;
+import dev.bourse.platform.flow.ClientConnection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.bourse.marketdata.stream;
 
-import dev.bourse.shared.bar.Period;
+import dev.bourse.market.bar.Period;
 
 /** The data to which a client subscribes, for each instrument that it selects. */
 public sealed interface Subscription {

@@ -2,8 +2,8 @@ package dev.bourse.marketdata.candle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.bar.Period;
-import dev.bourse.shared.calendar.TradingCalendar;
+import dev.bourse.market.bar.Period;
+import dev.bourse.market.calendar.TradingCalendar;
 import java.math.BigInteger;
 import java.time.Instant;
 import net.jqwik.api.ForAll;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.snapshot.SnapshotReader;
 import dev.bourse.exchange.snapshot.SnapshotWriter;
-import dev.bourse.shared.bar.Period;
+import dev.bourse.market.bar.Period;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.util.List;

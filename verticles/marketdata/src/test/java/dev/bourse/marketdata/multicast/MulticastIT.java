@@ -10,7 +10,7 @@ import dev.bourse.marketdata.market.BookText;
 import dev.bourse.marketdata.market.MarketLimits;
 import dev.bourse.marketdata.market.MarketModel;
 import dev.bourse.marketdata.market.RandomMarket;
-import dev.bourse.shared.process.FreePorts;
+import dev.bourse.platform.process.FreePorts;
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import java.util.List;

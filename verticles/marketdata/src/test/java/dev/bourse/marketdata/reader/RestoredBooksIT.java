@@ -24,7 +24,7 @@ import dev.bourse.marketdata.market.BookText;
 import dev.bourse.marketdata.market.MarketLimits;
 import dev.bourse.marketdata.market.MarketListener;
 import dev.bourse.marketdata.market.MarketModel;
-import dev.bourse.shared.process.FreePorts;
+import dev.bourse.platform.process.FreePorts;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.bourse.marketdata.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.http.ApiRequest;
+import dev.bourse.platform.http.ApiRequest;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

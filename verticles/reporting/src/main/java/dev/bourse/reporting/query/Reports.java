@@ -1,10 +1,10 @@
 package dev.bourse.reporting.query;
 
+import dev.bourse.market.calendar.Interval;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.reporting.rule.SettlementDate;
-import dev.bourse.shared.calendar.Interval;
-import dev.bourse.shared.calendar.TradingCalendar;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.SqlConnection;

@@ -1,6 +1,6 @@
 package dev.bourse.reporting.rule;
 
-import dev.bourse.shared.calendar.TradingCalendar;
+import dev.bourse.market.calendar.TradingCalendar;
 import java.time.LocalDate;
 
 /** The date on which trades are settled. */

@@ -1,9 +1,9 @@
 package dev.bourse.reporting.storage;
 
 import dev.bourse.database.Database;
+import dev.bourse.platform.flow.Backoff;
 import dev.bourse.reporting.model.RowBatch;
 import dev.bourse.reporting.model.StoredState;
-import dev.bourse.shared.flow.Backoff;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -2,7 +2,7 @@ package dev.bourse.reporting.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.calendar.TradingCalendar;
+import dev.bourse.market.calendar.TradingCalendar;
 import java.time.LocalDate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;

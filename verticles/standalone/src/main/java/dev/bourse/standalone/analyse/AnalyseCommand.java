@@ -2,8 +2,8 @@ package dev.bourse.standalone.analyse;
 
 import dev.bourse.data.file.Recording;
 import dev.bourse.data.record.FeedReport;
-import dev.bourse.shared.file.FileFailures;
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.platform.file.FileFailures;
+import dev.bourse.platform.partition.Partitions;
 import dev.bourse.tables.TableFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.bourse.standalone.analyse;
 
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.Settings;
 import dev.bourse.state.StateOptions;
 import dev.bourse.state.derived.DerivedTopics;
 import dev.bourse.state.instrument.StateRules;

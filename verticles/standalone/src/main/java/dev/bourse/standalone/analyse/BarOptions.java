@@ -1,7 +1,7 @@
 package dev.bourse.standalone.analyse;
 
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.indicator.BarIndicator;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.indicator.BarIndicator;
 import dev.bourse.state.bar.BarRules;
 import dev.bourse.state.instrument.StateRules;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.bourse.standalone.analyse;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.instrument.Instrument;
 import dev.bourse.state.bar.BarListener;
 import dev.bourse.state.bar.BarRules;
 import dev.bourse.tables.Column;

@@ -4,9 +4,9 @@ import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.engine.StateView;
 import dev.bourse.classification.partition.ClassListener;
 import dev.bourse.classification.partition.ClassificationPartition;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.StateLayout;
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.StateLayout;
+import dev.bourse.platform.partition.Partitions;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 

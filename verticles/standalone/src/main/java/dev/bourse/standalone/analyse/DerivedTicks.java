@@ -1,9 +1,9 @@
 package dev.bourse.standalone.analyse;
 
 import dev.bourse.data.record.TickSink;
-import dev.bourse.shared.calendar.TradingCalendar;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.Universe;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
 import dev.bourse.state.derived.ClosingPrices;
 import dev.bourse.state.derived.DerivedTopics;
 import dev.bourse.state.derived.TopicCalculator;

@@ -1,10 +1,10 @@
 package dev.bourse.standalone.analyse;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.bar.Split;
-import dev.bourse.shared.indicator.BarIndicator;
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.bar.Split;
+import dev.bourse.market.indicator.BarIndicator;
+import dev.bourse.market.instrument.Instrument;
 import dev.bourse.state.bar.BarListener;
 import dev.bourse.state.instrument.InstrumentState;
 import java.math.BigDecimal;

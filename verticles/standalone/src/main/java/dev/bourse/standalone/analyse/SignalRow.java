@@ -1,8 +1,8 @@
 package dev.bourse.standalone.analyse;
 
-import dev.bourse.shared.instrument.Decimals;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.StateField;
+import dev.bourse.market.instrument.Decimals;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.StateField;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -1,11 +1,11 @@
 package dev.bourse.standalone.analyse;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.Scale;
-import dev.bourse.shared.message.StateColumns;
-import dev.bourse.shared.message.StateDecimals;
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.message.StateLayout;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Scale;
+import dev.bourse.market.message.StateColumns;
+import dev.bourse.market.message.StateDecimals;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.StateLayout;
 import dev.bourse.tables.Column;
 import dev.bourse.tables.TableFormat;
 import dev.bourse.tables.TableWriter;

@@ -1,10 +1,10 @@
 package dev.bourse.standalone.analyse;
 
 import dev.bourse.data.file.Recording;
-import dev.bourse.shared.bar.Split;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.Universe;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.bar.Split;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.TickFlags;
 import dev.bourse.tables.Column;
 import dev.bourse.tables.TableFormat;
 import dev.bourse.tables.TableWriter;

@@ -6,7 +6,7 @@ import dev.bourse.backtest.BacktestTerms;
 import dev.bourse.backtest.TradingStrategy;
 import dev.bourse.backtest.report.ReportPage;
 import dev.bourse.data.file.Recording;
-import dev.bourse.shared.file.FileFailures;
+import dev.bourse.platform.file.FileFailures;
 import dev.bourse.standalone.analyse.AnalysisOptions;
 import dev.bourse.standalone.analyse.InputFiles;
 import dev.bourse.standalone.analyse.InputReport;

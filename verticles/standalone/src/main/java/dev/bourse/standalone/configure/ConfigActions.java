@@ -1,16 +1,16 @@
 package dev.bourse.standalone.configure;
 
-import dev.bourse.shared.config.Setting;
-import dev.bourse.shared.config.store.ChangeResult;
-import dev.bourse.shared.config.store.ChangeResult.Changed;
-import dev.bourse.shared.config.store.ChangeResult.Conflict;
-import dev.bourse.shared.config.store.ChangeResult.Refused;
-import dev.bourse.shared.config.store.Configuration;
-import dev.bourse.shared.config.store.ConfigurationChange;
-import dev.bourse.shared.config.store.ConfigurationService;
-import dev.bourse.shared.redis.RedisAddress;
-import dev.bourse.shared.redis.RedisLink;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.config.Setting;
+import dev.bourse.platform.config.store.ChangeResult;
+import dev.bourse.platform.config.store.ChangeResult.Changed;
+import dev.bourse.platform.config.store.ChangeResult.Conflict;
+import dev.bourse.platform.config.store.ChangeResult.Refused;
+import dev.bourse.platform.config.store.Configuration;
+import dev.bourse.platform.config.store.ConfigurationChange;
+import dev.bourse.platform.config.store.ConfigurationService;
+import dev.bourse.platform.redis.RedisAddress;
+import dev.bourse.platform.redis.RedisLink;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.PrintStream;

@@ -1,10 +1,10 @@
 package dev.bourse.standalone.configure;
 
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.redis.RedisAddress;
+import dev.bourse.platform.telemetry.Logging;
 import dev.bourse.servers.EmbeddedRedis;
-import dev.bourse.shared.config.StartFailure;
-import dev.bourse.shared.process.FreePorts;
-import dev.bourse.shared.redis.RedisAddress;
-import dev.bourse.shared.telemetry.Logging;
 import io.vertx.core.Vertx;
 import java.io.PrintStream;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.bourse.standalone.configure;
 
-import dev.bourse.shared.config.StartFailure;
-import dev.bourse.shared.config.store.Configuration;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.config.store.Configuration;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;

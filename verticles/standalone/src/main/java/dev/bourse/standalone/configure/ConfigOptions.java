@@ -1,9 +1,9 @@
 package dev.bourse.standalone.configure;
 
-import dev.bourse.shared.config.CommandFaults;
-import dev.bourse.shared.config.SettingSources;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.redis.RedisAddress;
+import dev.bourse.platform.config.CommandFaults;
+import dev.bourse.platform.config.SettingSources;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.redis.RedisAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.bourse.standalone.participants;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.calendar.DayPhase;
-import dev.bourse.shared.calendar.Interval;
-import dev.bourse.shared.calendar.TradingCalendar;
-import dev.bourse.shared.calendar.Transition;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.calendar.DayPhase;
+import dev.bourse.market.calendar.Interval;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.calendar.Transition;
 import dev.bourse.web.proxy.Simulation;
 import java.math.BigDecimal;
 import java.time.Duration;

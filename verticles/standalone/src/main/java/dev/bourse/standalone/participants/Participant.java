@@ -1,7 +1,7 @@
 package dev.bourse.standalone.participants;
 
 import dev.bourse.gateway.service.InternalUsers.Credentials;
-import dev.bourse.shared.flow.Backoff;
+import dev.bourse.platform.flow.Backoff;
 import dev.bourse.standalone.participants.OrderAction.Kind;
 import dev.bourse.standalone.participants.ParticipantOrders.Open;
 import io.vertx.core.Vertx;

@@ -1,9 +1,9 @@
 package dev.bourse.standalone.participants;
 
 import dev.bourse.gateway.service.InternalUsers.Credentials;
-import dev.bourse.shared.telemetry.Counter;
-import dev.bourse.shared.telemetry.Telemetry;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -1,6 +1,6 @@
 package dev.bourse.standalone.participants;
 
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.Settings;
 
 /**
  * Options of the simulated participants.

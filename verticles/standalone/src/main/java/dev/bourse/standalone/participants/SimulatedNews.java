@@ -1,6 +1,6 @@
 package dev.bourse.standalone.participants;
 
-import dev.bourse.shared.cluster.Node;
+import dev.bourse.platform.cluster.Node;
 import dev.bourse.web.news.NewsItem;
 import java.util.Iterator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.bourse.standalone.report;
 
-import dev.bourse.shared.file.FileFailures;
+import dev.bourse.platform.file.FileFailures;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

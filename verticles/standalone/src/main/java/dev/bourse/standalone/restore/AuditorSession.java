@@ -1,12 +1,12 @@
 package dev.bourse.standalone.restore;
 
-import dev.bourse.shared.access.AccessToken;
-import dev.bourse.shared.access.EndedSessions;
-import dev.bourse.shared.access.Role;
-import dev.bourse.shared.access.Secret;
-import dev.bourse.shared.access.SigningKey;
-import dev.bourse.shared.http.SessionSource;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.access.AccessToken;
+import dev.bourse.platform.access.EndedSessions;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.access.Secret;
+import dev.bourse.platform.access.SigningKey;
+import dev.bourse.platform.http.SessionSource;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.bourse.standalone.restore;
 
 import dev.bourse.data.feed.ExchangeFeed;
 import dev.bourse.exchange.archive.ArchivedExchange;
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.Settings;
 import dev.bourse.web.proxy.Upstream;
 import java.io.IOException;
 import java.nio.file.Files;

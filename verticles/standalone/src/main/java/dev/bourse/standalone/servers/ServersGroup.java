@@ -1,12 +1,12 @@
 package dev.bourse.standalone.servers;
 
 import dev.bourse.classification.python.PythonOptions;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.launch.Group;
+import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedPostgres;
 import dev.bourse.servers.EmbeddedRedis;
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.launch.Group;
-import dev.bourse.shared.process.FreePorts;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.bourse.standalone.supervise;
 
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;

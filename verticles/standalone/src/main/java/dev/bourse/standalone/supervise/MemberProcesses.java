@@ -1,6 +1,6 @@
 package dev.bourse.standalone.supervise;
 
-import dev.bourse.shared.process.ChildProcess;
+import dev.bourse.platform.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

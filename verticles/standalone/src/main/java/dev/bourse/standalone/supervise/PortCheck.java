@@ -1,6 +1,6 @@
 package dev.bourse.standalone.supervise;
 
-import dev.bourse.shared.config.StartFailure;
+import dev.bourse.platform.config.StartFailure;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.bourse.standalone.supervise;
 
-import dev.bourse.shared.flow.Backoff;
+import dev.bourse.platform.flow.Backoff;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,8 +1,8 @@
 package dev.bourse.standalone.supervise;
 
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedPostgres;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.process.FreePorts;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package dev.bourse.standalone.supervise;
 
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.servers.EmbeddedRedis;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.config.StartFailure;
-import dev.bourse.shared.process.FreePorts;
-import dev.bourse.shared.redis.RedisAddress;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package dev.bourse.standalone.supervise;
 
+import dev.bourse.platform.config.SettingSources;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.time.Clock;
 import dev.bourse.servers.EmbeddedRedis;
-import dev.bourse.shared.config.SettingSources;
-import dev.bourse.shared.config.StartFailure;
-import dev.bourse.shared.time.Clock;
 import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.HashMap;

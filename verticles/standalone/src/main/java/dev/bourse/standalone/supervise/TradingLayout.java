@@ -1,6 +1,6 @@
 package dev.bourse.standalone.supervise;
 
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.Settings;
 import dev.bourse.web.proxy.Upstream;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.bourse.standalone.analyse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.process.DocumentExamples;
+import dev.bourse.platform.process.DocumentExamples;
 import dev.bourse.tables.DuckDb;
 import java.io.IOException;
 import java.io.PrintWriter;

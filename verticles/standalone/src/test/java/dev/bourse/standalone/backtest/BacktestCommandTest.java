@@ -2,7 +2,7 @@ package dev.bourse.standalone.backtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.process.Program;
+import dev.bourse.platform.process.Program;
 import dev.bourse.standalone.analyse.AnalyseCommand;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -2,8 +2,8 @@ package dev.bourse.standalone.configure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedRedis;
-import dev.bourse.shared.process.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -2,9 +2,9 @@ package dev.bourse.standalone.participants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.calendar.TradingCalendar;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.web.proxy.Simulation.Company;
 import java.math.BigDecimal;
 import java.time.Instant;

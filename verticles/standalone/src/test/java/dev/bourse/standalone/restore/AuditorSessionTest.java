@@ -2,11 +2,11 @@ package dev.bourse.standalone.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.access.AccessToken;
-import dev.bourse.shared.access.Role;
-import dev.bourse.shared.access.SessionReader;
-import dev.bourse.shared.http.SessionSource.SignedStatement;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.access.AccessToken;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.access.SessionReader;
+import dev.bourse.platform.http.SessionSource.SignedStatement;
+import dev.bourse.platform.time.Clock;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.bourse.standalone.supervise;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.config.SettingSources;
+import dev.bourse.platform.config.SettingSources;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.bourse.state.arithmetic;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.StateField;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.StateField;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;

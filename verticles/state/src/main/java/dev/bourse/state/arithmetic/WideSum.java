@@ -1,6 +1,6 @@
 package dev.bourse.state.arithmetic;
 
-import dev.bourse.shared.message.StateField;
+import dev.bourse.market.message.StateField;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;
 import java.math.BigInteger;

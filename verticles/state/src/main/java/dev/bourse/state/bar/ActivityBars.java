@@ -1,7 +1,7 @@
 package dev.bourse.state.bar;
 
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.message.Scale;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.message.Scale;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 

@@ -1,7 +1,7 @@
 package dev.bourse.state.bar;
 
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.message.TickFlags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

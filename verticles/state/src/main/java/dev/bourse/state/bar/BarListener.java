@@ -1,8 +1,8 @@
 package dev.bourse.state.bar;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.instrument.Instrument;
 
 /** Receives bars. Those of one instrument and size arrive from oldest to newest. */
 @FunctionalInterface

@@ -1,8 +1,8 @@
 package dev.bourse.state.bar;
 
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.indicator.BarIndicator;
-import dev.bourse.shared.indicator.IndicatorCalculator;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.indicator.BarIndicator;
+import dev.bourse.market.indicator.IndicatorCalculator;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.bourse.state.bar;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.bar.BarJoin;
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.Scale;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarJoin;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Scale;
+import dev.bourse.market.message.TickFlags;
 import dev.bourse.state.arithmetic.Ratio;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;

@@ -1,8 +1,8 @@
 package dev.bourse.state.bar;
 
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.calendar.Interval;
-import dev.bourse.shared.calendar.TradingCalendar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.calendar.Interval;
+import dev.bourse.market.calendar.TradingCalendar;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

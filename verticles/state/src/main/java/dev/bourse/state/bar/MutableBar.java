@@ -1,8 +1,8 @@
 package dev.bourse.state.bar;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.message.Scale;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.message.Scale;
+import dev.bourse.market.message.TickFlags;
 import dev.bourse.state.arithmetic.Ratio;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;

@@ -1,7 +1,7 @@
 package dev.bourse.state.bar;
 
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.TickFlags;
 import dev.bourse.state.arithmetic.Ratio;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;

@@ -1,9 +1,9 @@
 package dev.bourse.state.bar;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.indicator.IndicatorCalculator;
-import dev.bourse.shared.message.Scale;
-import dev.bourse.shared.message.StateField;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.indicator.IndicatorCalculator;
+import dev.bourse.market.message.Scale;
+import dev.bourse.market.message.StateField;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;
 import java.math.BigDecimal;

@@ -1,9 +1,9 @@
 package dev.bourse.state.derived;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.message.TickFlags;
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;

@@ -1,7 +1,7 @@
 package dev.bourse.state.derived;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.InstrumentDraft;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.InstrumentDraft;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.bourse.state.derived;
 
-import dev.bourse.shared.instrument.SymbolPattern;
+import dev.bourse.market.instrument.SymbolPattern;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

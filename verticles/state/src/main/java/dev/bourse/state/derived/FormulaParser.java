@@ -1,7 +1,7 @@
 package dev.bourse.state.derived;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.SymbolPattern;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.SymbolPattern;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

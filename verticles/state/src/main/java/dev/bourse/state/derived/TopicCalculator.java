@@ -1,11 +1,11 @@
 package dev.bourse.state.derived;
 
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.calendar.TradingCalendar;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.SymbolPattern;
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.SymbolPattern;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.TickFlags;
 import dev.bourse.state.bar.MarketCalendar;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

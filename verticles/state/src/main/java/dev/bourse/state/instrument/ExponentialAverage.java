@@ -1,6 +1,6 @@
 package dev.bourse.state.instrument;
 
-import dev.bourse.shared.message.StateField;
+import dev.bourse.market.message.StateField;
 import dev.bourse.state.arithmetic.Ratio;
 import dev.bourse.state.arithmetic.WideSum;
 import dev.bourse.state.snapshot.StateBytesReader;

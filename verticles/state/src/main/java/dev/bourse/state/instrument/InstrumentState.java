@@ -1,9 +1,9 @@
 package dev.bourse.state.instrument;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.Scale;
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Scale;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.TickFlags;
 import dev.bourse.state.arithmetic.Ratio;
 import dev.bourse.state.bar.BarCorrection;
 import dev.bourse.state.bar.InstrumentBars;
@@ -111,7 +111,7 @@ public final class InstrumentState {
     }
 
     /**
-     * Applies one tick. {@link dev.bourse.shared.message.TickBatch} defines the units.
+     * Applies one tick. {@link dev.bourse.market.message.TickBatch} defines the units.
      *
      * @param ofEpoch the epoch of the tick's batch. In a new epoch the data stage may number from 1 again. A known
      *     sequence is then no duplicate if the tick is newer than all before.

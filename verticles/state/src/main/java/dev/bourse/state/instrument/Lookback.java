@@ -1,7 +1,7 @@
 package dev.bourse.state.instrument;
 
-import dev.bourse.shared.message.LookbackField;
-import dev.bourse.shared.message.StateField;
+import dev.bourse.market.message.LookbackField;
+import dev.bourse.market.message.StateField;
 import dev.bourse.state.arithmetic.WideSum;
 import java.util.Arrays;
 

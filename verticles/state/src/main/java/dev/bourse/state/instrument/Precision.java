@@ -1,7 +1,7 @@
 package dev.bourse.state.instrument;
 
-import dev.bourse.shared.instrument.Decimals;
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.instrument.Decimals;
+import dev.bourse.market.instrument.Instrument;
 import dev.bourse.state.arithmetic.Ratio;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;

@@ -1,9 +1,9 @@
 package dev.bourse.state.instrument;
 
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.message.StateDecimals;
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.message.StateDecimals;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.TickFlags;
 import dev.bourse.state.arithmetic.Ratio;
 import dev.bourse.state.arithmetic.WideSum;
 import dev.bourse.state.bar.KnownPrices;

@@ -1,7 +1,7 @@
 package dev.bourse.state.instrument;
 
-import dev.bourse.shared.calendar.TradingCalendar;
-import dev.bourse.shared.message.StateLayout;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.message.StateLayout;
 import dev.bourse.state.bar.BarRules;
 import java.util.ArrayList;
 import java.util.List;

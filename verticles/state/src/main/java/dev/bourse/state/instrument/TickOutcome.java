@@ -23,7 +23,7 @@ public enum TickOutcome {
     DUPLICATE,
     /**
      * Dropped because a value is out of range. The time must be from 1970 to 9999, and
-     * {@link dev.bourse.shared.instrument.Instrument} limits price and size.
+     * {@link dev.bourse.market.instrument.Instrument} limits price and size.
      */
     INVALID;
 

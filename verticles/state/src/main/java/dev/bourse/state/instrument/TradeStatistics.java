@@ -1,8 +1,8 @@
 package dev.bourse.state.instrument;
 
-import dev.bourse.shared.message.LookbackField;
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.message.LookbackField;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.TickFlags;
 import dev.bourse.state.arithmetic.Ratio;
 import dev.bourse.state.bar.KnownPrices;
 import dev.bourse.state.bar.MarketCalendar;

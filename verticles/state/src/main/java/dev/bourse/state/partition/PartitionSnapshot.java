@@ -1,6 +1,6 @@
 package dev.bourse.state.partition;
 
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.instrument.Instrument;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.snapshot.StateBytesReader;
 import dev.bourse.state.snapshot.StateBytesWriter;

@@ -1,11 +1,11 @@
 package dev.bourse.state.partition;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.StateLayout;
-import dev.bourse.shared.message.TickBatch;
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateLayout;
+import dev.bourse.market.message.TickBatch;
+import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.derived.ClosingPrices;
 import dev.bourse.state.instrument.InstrumentState;

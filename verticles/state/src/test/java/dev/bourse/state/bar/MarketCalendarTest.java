@@ -2,8 +2,8 @@ package dev.bourse.state.bar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.calendar.TradingCalendar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.calendar.TradingCalendar;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;

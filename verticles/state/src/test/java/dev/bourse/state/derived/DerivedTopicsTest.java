@@ -2,9 +2,9 @@ package dev.bourse.state.derived;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.TickFlags;
-import dev.bourse.shared.partition.Partitions;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.checkpoint.StateCheckpoint;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;

@@ -2,11 +2,11 @@ package dev.bourse.state.instrument;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.calendar.TradingCalendar;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.TickFlags;
 import dev.bourse.state.bar.BarRules;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.snapshot.StateBytesReader;

@@ -1,8 +1,8 @@
 package dev.bourse.state.instrument;
 
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.message.LookbackField;
-import dev.bourse.shared.message.StateField;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.message.LookbackField;
+import dev.bourse.market.message.StateField;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;

@@ -2,7 +2,7 @@ package dev.bourse.state.instrument;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.message.StateField;
+import dev.bourse.market.message.StateField;
 import dev.bourse.state.arithmetic.Ratio;
 import dev.bourse.state.snapshot.StateBytesWriter;
 import java.util.List;

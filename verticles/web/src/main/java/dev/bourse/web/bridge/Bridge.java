@@ -1,8 +1,8 @@
 package dev.bourse.web.bridge;
 
-import dev.bourse.shared.http.Requests;
-import dev.bourse.shared.telemetry.Telemetry;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.http.Requests;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
 import dev.bourse.web.view.BrowserClient;
 import dev.bourse.web.view.BrowserClients;
 import io.vertx.core.http.HttpConnection;

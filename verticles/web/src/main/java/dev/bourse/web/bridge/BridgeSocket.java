@@ -1,7 +1,7 @@
 package dev.bourse.web.bridge;
 
-import dev.bourse.shared.http.limit.TokenBucket;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.http.limit.TokenBucket;
+import dev.bourse.platform.time.Clock;
 import dev.bourse.web.view.FrameSink;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package dev.bourse.web.bridge;
 
-import dev.bourse.shared.telemetry.Counter;
-import dev.bourse.shared.telemetry.Hop;
-import dev.bourse.shared.telemetry.Telemetry;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Hop;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
 import java.util.function.IntSupplier;
 
 /** The counters of the browsers' sockets. */

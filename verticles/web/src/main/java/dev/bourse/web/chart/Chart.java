@@ -1,10 +1,10 @@
 package dev.bourse.web.chart;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.indicator.Indicator;
-import dev.bourse.shared.indicator.IndicatorCalculator;
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.indicator.Indicator;
+import dev.bourse.market.indicator.IndicatorCalculator;
+import dev.bourse.market.instrument.Instrument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.bourse.web.chart;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.indicator.Indicator;
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.indicator.Indicator;
+import dev.bourse.market.instrument.Instrument;
 import dev.bourse.web.market.MarketView;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package dev.bourse.web.chat;
 
-import dev.bourse.shared.cluster.SharedTexts;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.cluster.registry.SharedTexts;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
 import dev.bourse.web.chat.ChatMessage.Content;
 import dev.bourse.web.chat.ChatMessage.Kind;
 import io.vertx.core.Future;

@@ -1,7 +1,7 @@
 package dev.bourse.web.chat;
 
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.bourse.web.market;
 
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.StateField;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateField;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

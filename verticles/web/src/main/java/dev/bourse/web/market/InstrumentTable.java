@@ -1,7 +1,7 @@
 package dev.bourse.web.market;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.Universe;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.bourse.web.market;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.StateField;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.StateField;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package dev.bourse.web.market;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.Scale;
-import dev.bourse.shared.message.StateDecimals;
-import dev.bourse.shared.message.StateField;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Scale;
+import dev.bourse.market.message.StateDecimals;
+import dev.bourse.market.message.StateField;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

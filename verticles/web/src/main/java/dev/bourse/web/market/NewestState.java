@@ -1,7 +1,7 @@
 package dev.bourse.web.market;
 
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.StateLayout;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateLayout;
 
 /** All columns of an instrument's newest state. The object is reused for later states. */
 public final class NewestState {

@@ -1,8 +1,8 @@
 package dev.bourse.web.market;
 
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.message.StateColumns;
-import dev.bourse.shared.message.StateField;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateColumns;
+import dev.bourse.market.message.StateField;
 
 /**
  * The columns of an instrument's newest state, which is a row of longs in this order. Scales are those of

@@ -1,6 +1,6 @@
 package dev.bourse.web.news;
 
-import dev.bourse.shared.cluster.SharedTexts;
+import dev.bourse.platform.cluster.registry.SharedTexts;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

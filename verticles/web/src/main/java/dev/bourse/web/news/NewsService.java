@@ -1,12 +1,12 @@
 package dev.bourse.web.news;
 
-import dev.bourse.shared.cluster.Node;
-import dev.bourse.shared.config.Settings;
-import dev.bourse.shared.http.ApiRequest;
-import dev.bourse.shared.http.Tokens;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
-import dev.bourse.shared.telemetry.Counter;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.ApiRequest;
+import dev.bourse.platform.http.Tokens;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,13 +1,13 @@
 package dev.bourse.web.observe;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.bus.BarJson;
-import dev.bourse.shared.bus.CandleRequest;
-import dev.bourse.shared.bus.SignalRequest;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.SignalBatch;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.platform.bus.BarJson;
+import dev.bourse.platform.bus.CandleRequest;
+import dev.bourse.platform.bus.SignalRequest;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

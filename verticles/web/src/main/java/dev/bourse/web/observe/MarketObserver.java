@@ -1,16 +1,16 @@
 package dev.bourse.web.observe;
 
-import dev.bourse.shared.bus.BatchFollower;
-import dev.bourse.shared.bus.BatchSource;
-import dev.bourse.shared.bus.FlowCounters;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.cluster.ReplayLog;
-import dev.bourse.shared.message.BatchCodec;
-import dev.bourse.shared.message.SignalBatch;
-import dev.bourse.shared.message.StateBatch;
-import dev.bourse.shared.partition.Partitions;
-import dev.bourse.shared.telemetry.Health.Status;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.market.message.BatchCodec;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.platform.bus.BatchFollower;
+import dev.bourse.platform.bus.BatchSource;
+import dev.bourse.platform.bus.FlowCounters;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.replay.ReplayLog;
+import dev.bourse.platform.partition.Partitions;
+import dev.bourse.platform.telemetry.Health.Status;
+import dev.bourse.platform.time.Clock;
 import dev.bourse.web.market.ConflatingBuffer;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

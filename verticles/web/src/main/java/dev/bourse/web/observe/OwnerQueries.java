@@ -1,15 +1,15 @@
 package dev.bourse.web.observe;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.bus.BarJson;
-import dev.bourse.shared.bus.SignalRequest;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.message.SignalBatch;
-import dev.bourse.shared.partition.Partitions;
-import dev.bourse.shared.telemetry.Counter;
-import dev.bourse.shared.telemetry.Hop;
-import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.platform.bus.BarJson;
+import dev.bourse.platform.bus.SignalRequest;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.partition.Partitions;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Hop;
+import dev.bourse.platform.telemetry.Telemetry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

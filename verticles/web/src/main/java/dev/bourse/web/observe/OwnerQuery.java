@@ -1,8 +1,8 @@
 package dev.bourse.web.observe;
 
-import dev.bourse.shared.bus.Observers;
-import dev.bourse.shared.flow.Backoff;
-import dev.bourse.shared.telemetry.Counter;
+import dev.bourse.platform.bus.Observers;
+import dev.bourse.platform.flow.Backoff;
+import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,10 +1,10 @@
 package dev.bourse.web.observe;
 
-import dev.bourse.shared.bus.FlowCounters;
-import dev.bourse.shared.bus.Observation;
-import dev.bourse.shared.bus.OwnerRequest;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.message.Batch;
+import dev.bourse.market.message.Batch;
+import dev.bourse.platform.bus.FlowCounters;
+import dev.bourse.platform.bus.Observation;
+import dev.bourse.platform.bus.OwnerRequest;
+import dev.bourse.platform.bus.Stage;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

@@ -1,10 +1,10 @@
 package dev.bourse.web.proxy;
 
-import dev.bourse.shared.http.Origin;
-import dev.bourse.shared.http.Responses;
-import dev.bourse.shared.http.TrustedProxies;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.http.Origin;
+import dev.bourse.platform.http.Responses;
+import dev.bourse.platform.http.TrustedProxies;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;

@@ -1,7 +1,7 @@
 package dev.bourse.web.proxy;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.bar.BarSize;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.bourse.web.proxy;
 
-import dev.bourse.shared.http.Origin;
-import dev.bourse.shared.http.SessionSource;
+import dev.bourse.platform.http.Origin;
+import dev.bourse.platform.http.SessionSource;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,13 +1,13 @@
 package dev.bourse.web.rest;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.bus.BarJson;
-import dev.bourse.shared.http.SignalDocument;
-import dev.bourse.shared.indicator.Indicator;
-import dev.bourse.shared.indicator.IndicatorCalculator;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.Signal;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.indicator.Indicator;
+import dev.bourse.market.indicator.IndicatorCalculator;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Signal;
+import dev.bourse.platform.bus.BarJson;
+import dev.bourse.platform.http.SignalDocument;
 import dev.bourse.web.proxy.Simulation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

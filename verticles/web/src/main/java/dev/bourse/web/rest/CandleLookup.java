@@ -1,8 +1,8 @@
 package dev.bourse.web.rest;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.instrument.Instrument;
 import dev.bourse.web.observe.HistoryQueries;
 import dev.bourse.web.observe.OwnerQueries;
 import dev.bourse.web.proxy.Simulation;

@@ -1,12 +1,12 @@
 package dev.bourse.web.rest;
 
-import dev.bourse.shared.bus.SignalRequest;
-import dev.bourse.shared.http.ApiRequest;
-import dev.bourse.shared.http.ExplanationDocument;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.Signal;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Signal;
+import dev.bourse.platform.bus.SignalRequest;
+import dev.bourse.platform.http.ApiRequest;
+import dev.bourse.platform.http.ExplanationDocument;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.web.observe.HistoryQueries;
 import dev.bourse.web.observe.OwnerQueries;
 import io.vertx.core.Future;

@@ -1,13 +1,13 @@
 package dev.bourse.web.rest;
 
-import dev.bourse.shared.instrument.Decimals;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.Scale;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.StateColumns;
-import dev.bourse.shared.message.StateDecimals;
-import dev.bourse.shared.message.StateField;
-import dev.bourse.shared.message.TickFlags;
+import dev.bourse.market.instrument.Decimals;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Scale;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.StateColumns;
+import dev.bourse.market.message.StateDecimals;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.TickFlags;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;

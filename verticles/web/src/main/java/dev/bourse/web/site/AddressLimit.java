@@ -1,13 +1,13 @@
 package dev.bourse.web.site;
 
-import dev.bourse.shared.http.Requests;
-import dev.bourse.shared.http.TrustedProxies;
-import dev.bourse.shared.http.limit.Address;
-import dev.bourse.shared.http.limit.Connections;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
-import dev.bourse.shared.telemetry.Counter;
-import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.platform.http.Requests;
+import dev.bourse.platform.http.TrustedProxies;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.Connections;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Telemetry;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.vertx.core.Handler;

@@ -1,9 +1,9 @@
 package dev.bourse.web.site;
 
-import dev.bourse.shared.http.AllowedOrigins;
-import dev.bourse.shared.http.Responses;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.http.AllowedOrigins;
+import dev.bourse.platform.http.Responses;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;

@@ -1,6 +1,6 @@
 package dev.bourse.web.stream;
 
-import dev.bourse.shared.instrument.SymbolPattern;
+import dev.bourse.market.instrument.SymbolPattern;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;

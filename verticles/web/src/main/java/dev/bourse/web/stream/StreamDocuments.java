@@ -1,11 +1,11 @@
 package dev.bourse.web.stream;
 
-import dev.bourse.shared.http.SignalDocument;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.StateColumns;
-import dev.bourse.shared.message.StateJson;
-import dev.bourse.shared.message.StateLayout;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.StateColumns;
+import dev.bourse.market.message.StateJson;
+import dev.bourse.market.message.StateLayout;
+import dev.bourse.platform.http.SignalDocument;
 import dev.bourse.web.market.NewestState;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.bourse.web.stream;
 
-import dev.bourse.shared.flow.ClientConnection;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.SymbolPattern;
-import dev.bourse.shared.message.Signal;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.SymbolPattern;
+import dev.bourse.market.message.Signal;
+import dev.bourse.platform.flow.ClientConnection;
 import dev.bourse.web.market.InstrumentTable;
 import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.NewestState;

@@ -1,6 +1,6 @@
 package dev.bourse.web.view;
 
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.instrument.Instrument;
 import dev.bourse.web.chart.Charts;
 import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.SignalLog;

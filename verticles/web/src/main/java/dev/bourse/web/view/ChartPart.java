@@ -1,7 +1,7 @@
 package dev.bourse.web.view;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.indicator.Indicator;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.indicator.Indicator;
 import dev.bourse.web.chart.Chart;
 import java.math.BigDecimal;
 import java.util.ArrayList;

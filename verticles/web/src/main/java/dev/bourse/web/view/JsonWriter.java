@@ -1,6 +1,6 @@
 package dev.bourse.web.view;
 
-import dev.bourse.shared.message.StateField;
+import dev.bourse.market.message.StateField;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.HexFormat;

@@ -1,7 +1,7 @@
 package dev.bourse.web.view;
 
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.indicator.Indicator;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.indicator.Indicator;
 import dev.bourse.web.market.RowQuery;
 import java.util.List;
 import java.util.stream.IntStream;

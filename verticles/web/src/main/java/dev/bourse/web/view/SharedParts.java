@@ -1,11 +1,11 @@
 package dev.bourse.web.view;
 
-import dev.bourse.shared.instrument.Decimals;
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.message.Scale;
-import dev.bourse.shared.message.Signal;
-import dev.bourse.shared.message.SignalPrice;
-import dev.bourse.shared.message.StateField;
+import dev.bourse.market.instrument.Decimals;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Scale;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalPrice;
+import dev.bourse.market.message.StateField;
 import dev.bourse.web.chart.Chart;
 import dev.bourse.web.market.MarketSummary;
 import dev.bourse.web.market.MarketView;

@@ -2,10 +2,10 @@ package dev.bourse.web.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.indicator.Indicator;
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.indicator.Indicator;
+import dev.bourse.market.instrument.Instrument;
 import dev.bourse.web.StateBatches;
 import dev.bourse.web.chart.Charts.BarRequest;
 import dev.bourse.web.market.ConflatingBuffer;

@@ -3,9 +3,9 @@ package dev.bourse.web.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bourse.shared.cluster.SharedTexts;
-import dev.bourse.shared.http.problem.ErrorCode;
-import dev.bourse.shared.http.problem.Problem;
+import dev.bourse.platform.cluster.registry.SharedTexts;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;

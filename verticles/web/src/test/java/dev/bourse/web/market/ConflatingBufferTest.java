@@ -2,10 +2,10 @@ package dev.bourse.web.market;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.instrument.Instrument;
-import dev.bourse.shared.instrument.Universe;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.Signal;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.Signal;
 import dev.bourse.web.StateBatches;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.bourse.web.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.bar.Bar;
-import dev.bourse.shared.message.Signal;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.message.Signal;
 import dev.bourse.web.StateBatches;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;

@@ -3,8 +3,8 @@ package dev.bourse.web.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bourse.shared.bus.Observers;
-import dev.bourse.shared.telemetry.Counter;
+import dev.bourse.platform.bus.Observers;
+import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;

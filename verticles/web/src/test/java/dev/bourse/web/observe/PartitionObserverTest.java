@@ -2,13 +2,13 @@ package dev.bourse.web.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.bus.BatchMessageCodec;
-import dev.bourse.shared.bus.Observers;
-import dev.bourse.shared.bus.Stage;
-import dev.bourse.shared.message.BatchHeader;
-import dev.bourse.shared.message.SignalBatch;
-import dev.bourse.shared.telemetry.Counter;
-import dev.bourse.shared.telemetry.PrometheusTelemetry;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.platform.bus.BatchMessageCodec;
+import dev.bourse.platform.bus.Observers;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -2,7 +2,7 @@ package dev.bourse.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.instrument.Instrument;
+import dev.bourse.market.instrument.Instrument;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.util.List;

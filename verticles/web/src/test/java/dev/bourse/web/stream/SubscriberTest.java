@@ -2,8 +2,8 @@ package dev.bourse.web.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.flow.ClientConnection;
-import dev.bourse.shared.instrument.SymbolPattern;
+import dev.bourse.market.instrument.SymbolPattern;
+import dev.bourse.platform.flow.ClientConnection;
 import dev.bourse.web.StateBatches;
 import dev.bourse.web.market.ConflatingBuffer;
 import dev.bourse.web.market.InstrumentTable;

@@ -4,8 +4,8 @@ import static dev.bourse.web.StateBatches.bar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bourse.shared.bar.BarSize;
-import dev.bourse.shared.message.Signal;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.message.Signal;
 import dev.bourse.web.StateBatches;
 import dev.bourse.web.chart.Charts;
 import dev.bourse.web.market.InstrumentTable;

@@ -1,6 +1,6 @@
 package dev.bourse.web.view;
 
-import dev.bourse.shared.bar.BarSize;
+import dev.bourse.market.bar.BarSize;
 import dev.bourse.web.StateBatches;
 import dev.bourse.web.chart.Chart;
 import dev.bourse.web.chart.Charts;

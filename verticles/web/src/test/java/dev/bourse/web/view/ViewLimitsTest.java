@@ -2,7 +2,7 @@ package dev.bourse.web.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.bar.BarSize;
+import dev.bourse.market.bar.BarSize;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

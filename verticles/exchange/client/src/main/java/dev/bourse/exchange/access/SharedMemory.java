@@ -1,7 +1,7 @@
 package dev.bourse.exchange.access;
 
-import dev.bourse.shared.config.StartFailure;
-import dev.bourse.shared.file.PrivateFiles;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import dev.bourse.exchange.output.NodeSnapshots;
 import dev.bourse.exchange.output.NumberedOutputConsumer;
 import dev.bourse.exchange.output.OutputReader;
 import dev.bourse.exchange.state.ExchangeState;
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.Settings;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;

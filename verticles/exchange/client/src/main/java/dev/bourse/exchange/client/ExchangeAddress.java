@@ -2,7 +2,7 @@ package dev.bourse.exchange.client;
 
 import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.output.OutputSource;
-import dev.bourse.shared.config.Settings;
+import dev.bourse.platform.config.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import dev.bourse.exchange.output.ExchangeReplacedException;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.OutputsPurgedException;
 import dev.bourse.exchange.state.ExchangeState;
-import dev.bourse.shared.flow.Backoff;
+import dev.bourse.platform.flow.Backoff;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 package dev.bourse.exchange.journal;
 
-import dev.bourse.shared.file.PrivateFiles;
+import dev.bourse.platform.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -1,6 +1,6 @@
 package dev.bourse.exchange.output;
 
-import dev.bourse.shared.flow.Backoff;
+import dev.bourse.platform.flow.Backoff;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import org.agrona.DirectBuffer;

@@ -4,7 +4,7 @@ import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.exchange.follow.ModelHost;
 import dev.bourse.exchange.follow.ModelSnapshots;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,8 +2,8 @@ package dev.bourse.exchange.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.shared.cluster.Eventually;
-import dev.bourse.shared.time.Clock;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.time.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.bourse.exchange.archive;
 
-import dev.bourse.shared.process.ChildProcess;
+import dev.bourse.platform.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,6 +1,6 @@
 package dev.bourse.exchange.sequencer;
 
-import dev.bourse.shared.config.StartFailure;
+import dev.bourse.platform.config.StartFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.journal.JournalWriter;
 import dev.bourse.exchange.output.ClusterLogReader;
 import dev.bourse.exchange.session.SequencedExchange;
-import dev.bourse.shared.config.StartFailure;
+import dev.bourse.platform.config.StartFailure;
 import io.aeron.Aeron;
 import io.aeron.FragmentAssembler;
 import io.aeron.Image;

@@ -2,8 +2,8 @@ package dev.bourse.exchange.sequencer;
 
 import dev.bourse.exchange.envelope.AnswerEncoder;
 import dev.bourse.exchange.session.Messages;
-import dev.bourse.shared.telemetry.Hop;
-import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.platform.telemetry.Hop;
+import dev.bourse.platform.telemetry.Telemetry;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;

@@ -1,7 +1,7 @@
 package dev.bourse.exchange.sequencer;
 
 import dev.bourse.exchange.snapshot.SnapshotException;
-import dev.bourse.shared.config.StartFailure;
+import dev.bourse.platform.config.StartFailure;
 import io.aeron.exceptions.AeronException;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;

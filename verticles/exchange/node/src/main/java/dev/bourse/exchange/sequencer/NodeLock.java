@@ -1,7 +1,7 @@
 package dev.bourse.exchange.sequencer;
 
-import dev.bourse.shared.config.StartFailure;
-import dev.bourse.shared.file.PrivateFiles;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.file.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -131,7 +131,7 @@ public record NodeOptions(
     /**
      * Reads the secrets of nodes and clients. Creates missing ones if all nodes are on this machine. Blocks.
      *
-     * @throws dev.bourse.shared.config.StartFailure if a secret is missing or invalid
+     * @throws dev.bourse.platform.config.StartFailure if a secret is missing or invalid
      */
     public Keyring keys() {
         return isAlone() || ports.areLocal() ? Keyring.make(secrets) : Keyring.read(secrets, ProcessRole.values());

@@ -1,7 +1,7 @@
 package dev.bourse.exchange.sequencer;
 
 import dev.bourse.exchange.core.PlannedMarket;
-import dev.bourse.shared.telemetry.Telemetry;
+import dev.bourse.platform.telemetry.Telemetry;
 import io.aeron.cluster.service.Cluster;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

@@ -4,7 +4,7 @@ import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.access.SignedTransport;
 import dev.bourse.exchange.client.ExchangeConnection;
-import dev.bourse.shared.config.StartFailure;
+import dev.bourse.platform.config.StartFailure;
 import io.aeron.archive.Archive;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ConsensusModule;

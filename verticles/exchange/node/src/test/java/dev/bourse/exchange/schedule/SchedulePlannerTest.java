@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.core.PlannedMarket;
 import dev.bourse.exchange.message.MessageText;
-import dev.bourse.shared.calendar.TradingCalendar;
+import dev.bourse.market.calendar.TradingCalendar;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;

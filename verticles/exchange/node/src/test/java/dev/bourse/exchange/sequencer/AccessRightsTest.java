@@ -8,7 +8,7 @@ import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.access.SignedTransport;
 import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.client.NodePorts;
-import dev.bourse.shared.process.FreePorts;
+import dev.bourse.platform.process.FreePorts;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.archive.client.AeronArchive;

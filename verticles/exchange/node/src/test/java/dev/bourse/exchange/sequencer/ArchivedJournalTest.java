@@ -7,7 +7,7 @@ import dev.bourse.exchange.archive.ArchivedJournal;
 import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.message.MessageText;
-import dev.bourse.shared.process.FreePorts;
+import dev.bourse.platform.process.FreePorts;
 import io.aeron.cluster.RecordingLog;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -9,7 +9,7 @@ import dev.bourse.exchange.client.ExchangeAnswer;
 import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.protocol.Side;
-import dev.bourse.shared.process.FreePorts;
+import dev.bourse.platform.process.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import dev.bourse.exchange.archive.FollowedArchive;
 import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.message.MessageText;
 import dev.bourse.exchange.output.FollowedOutputs;
-import dev.bourse.shared.process.FreePorts;
+import dev.bourse.platform.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

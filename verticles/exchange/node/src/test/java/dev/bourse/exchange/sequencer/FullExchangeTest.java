@@ -6,7 +6,7 @@ import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.risk.Capacities;
-import dev.bourse.shared.process.FreePorts;
+import dev.bourse.platform.process.FreePorts;
 import io.aeron.driver.MediaDriver;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.bourse.exchange.sequencer;
 
 import dev.bourse.exchange.CalendarScheduler;
-import dev.bourse.shared.calendar.TradingCalendar;
-import dev.bourse.shared.process.ChildProcess;
-import dev.bourse.shared.process.JavaCommand;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -17,7 +17,7 @@ import dev.bourse.exchange.state.ExchangeInstrument;
 import dev.bourse.exchange.state.ExchangeOrder;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
-import dev.bourse.shared.process.FreePorts;
+import dev.bourse.platform.process.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.message.MessageText;
 import dev.bourse.exchange.output.OutputReader;
 import dev.bourse.exchange.output.OutputSource;
-import dev.bourse.shared.process.FreePorts;
+import dev.bourse.platform.process.FreePorts;
 import io.aeron.driver.MediaDriver;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,0 @@
-/**
- * Runs models in the ONNX format, which scikit-learn, PyTorch and others export. Rows of numbers flow in, classes with
- * their scores flow out.
- */
-@NullMarked
-package dev.bourse.onnx;
-
-import org.jspecify.annotations.NullMarked;

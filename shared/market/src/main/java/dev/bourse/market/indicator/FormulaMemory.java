@@ -1,0 +1,183 @@
+package dev.bourse.market.indicator;
+
+import java.util.Arrays;
+
+/**
+ * The functions over time of which formulas consist, and their memory in one array. Each call uses the next cells of
+ * the array. A formula must therefore make the same calls in the same order at every bar. An unknown value is NaN.
+ */
+final class FormulaMemory {
+    private double[] cells;
+    private int next;
+
+    FormulaMemory(double[] cells) {
+        this.cells = cells;
+    }
+
+    double[] cells() {
+        return cells;
+    }
+
+    /** Starts the calls of a bar. */
+    void rewind() {
+        next = 0;
+    }
+
+    /** The value that was passed {@code bars} bars ago. */
+    double before(double value, int bars) {
+        int at = slide(value, bars + 1);
+        return cells[at];
+    }
+
+    /** The sum of all known values. */
+    double total(double value) {
+        int at = reserve(1);
+        cells[at] = orZero(cells[at]) + orZero(value);
+        return cells[at];
+    }
+
+    /** The newest {@code bars} values. Functions read all of them, so rounding errors do not accumulate. */
+    Window window(double value, int bars) {
+        return new Window(slide(value, bars), bars);
+    }
+
+    /** The exponential average with the weight 2 / (bars + 1). */
+    double exponential(double value, int bars) {
+        return smooth(value, bars, 2.0 / (bars + 1));
+    }
+
+    /** Wilder's exponential average with the weight 1 / bars. */
+    double wilder(double value, int bars) {
+        return smooth(value, bars, 1.0 / bars);
+    }
+
+    /** Starts with the mean of the first known values. */
+    private double smooth(double value, int bars, double weight) {
+        int average = reserve(1);
+        int count = reserve(1);
+        if (!Double.isNaN(value)) {
+            cells[count] = orZero(cells[count]) + 1;
+            double last = orZero(cells[average]);
+            cells[average] = last + (value - last) * (cells[count] <= bars ? 1 / cells[count] : weight);
+        }
+        return cells[count] >= bars ? cells[average] : Double.NaN;
+    }
+
+    /** A value that the formula itself keeps from bar to bar. */
+    Variable variable() {
+        return new Variable(reserve(1));
+    }
+
+    private int slide(double value, int length) {
+        int at = reserve(length);
+        System.arraycopy(cells, at + 1, cells, at, length - 1);
+        cells[at + length - 1] = value;
+        return at;
+    }
+
+    /** The array grows during the first bar only. */
+    private int reserve(int length) {
+        int at = next;
+        next += length;
+        if (next > cells.length) {
+            cells = Arrays.copyOf(cells, next);
+            Arrays.fill(cells, at, next, Double.NaN);
+        }
+        return at;
+    }
+
+    private static double orZero(double value) {
+        return Double.isNaN(value) ? 0 : value;
+    }
+
+    /** See {@link #variable}. */
+    final class Variable {
+        private final int at;
+
+        private Variable(int at) {
+            this.at = at;
+        }
+
+        double get() {
+            return cells[at];
+        }
+
+        void set(double value) {
+            cells[at] = value;
+        }
+    }
+
+    /** See {@link #window}. All results are unknown until the window is full. */
+    final class Window {
+        private final int from;
+        private final int length;
+
+        private Window(int from, int length) {
+            this.from = from;
+            this.length = length;
+        }
+
+        /** Sums differences, so that the mean of equal values is exactly that value. */
+        double mean() {
+            double sum = 0;
+            for (int i = 0; i < length; i++) {
+                sum += cells[from + i] - cells[from];
+            }
+            return cells[from] + sum / length;
+        }
+
+        /** The mean with weights from 1 for the oldest value to the length for the newest. */
+        double weightedMean() {
+            double sum = 0;
+            for (int i = 0; i < length; i++) {
+                sum += cells[from + i] * (i + 1);
+            }
+            return sum / (length * (length + 1) / 2.0);
+        }
+
+        /** The standard deviation of the population. */
+        double deviation() {
+            double mean = mean();
+            double sum = 0;
+            for (int i = 0; i < length; i++) {
+                sum += (cells[from + i] - mean) * (cells[from + i] - mean);
+            }
+            return Math.sqrt(sum / length);
+        }
+
+        double meanAbsoluteDeviation() {
+            double mean = mean();
+            double sum = 0;
+            for (int i = 0; i < length; i++) {
+                sum += Math.abs(cells[from + i] - mean);
+            }
+            return sum / length;
+        }
+
+        double highest() {
+            double highest = cells[from];
+            for (int i = 1; i < length; i++) {
+                highest = Math.max(highest, cells[from + i]);
+            }
+            return highest;
+        }
+
+        double lowest() {
+            double lowest = cells[from];
+            for (int i = 1; i < length; i++) {
+                lowest = Math.min(lowest, cells[from + i]);
+            }
+            return lowest;
+        }
+
+        /** The number of bars since the value last occurred. */
+        double barsSince(double value) {
+            for (int age = 0; age < length; age++) {
+                if (cells[from + length - 1 - age] == value) {
+                    return age;
+                }
+            }
+            return Double.NaN;
+        }
+    }
+}

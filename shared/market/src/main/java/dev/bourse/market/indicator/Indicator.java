@@ -1,0 +1,102 @@
+package dev.bourse.market.indicator;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** An indicator with all of its parameters, such as {@code macd:12:26:9}. */
+public record Indicator(IndicatorKind kind, List<Double> parameters) {
+    /** The most indicators that a client may request at once. */
+    public static final int MOST_REQUESTED = 8;
+
+    /**
+     * The number of earlier bars that are read for indicators on request. Usual averages forget their start by then.
+     */
+    public static final int WARM_UP_BARS = 1_000;
+
+    private static final int LARGEST_PARAMETER = 1_000;
+    private static final Pattern WHOLE = Pattern.compile("\\d{1,4}");
+    private static final Pattern DECIMAL = Pattern.compile("\\d{1,4}(\\.\\d{1,6})?");
+
+    public Indicator {
+        parameters = List.copyOf(parameters);
+    }
+
+    /**
+     * Reads a name and parameters, with colons between them. Missing parameters have their defaults.
+     *
+     * @throws IllegalArgumentException with the text and what is allowed
+     */
+    public static Indicator parse(String text) {
+        String[] words = text.split(":", -1);
+        IndicatorKind kind = Arrays.stream(IndicatorKind.values())
+                .filter(each -> each.word().equals(words[0]))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not allowed, allowed are "
+                        + Arrays.stream(IndicatorKind.values())
+                                .map(IndicatorKind::word)
+                                .collect(Collectors.joining(", "))));
+        List<IndicatorKind.Parameter> expected = kind.parameters();
+        List<Double> standard =
+                expected.stream().map(IndicatorKind.Parameter::standard).toList();
+        List<Double> values = new ArrayList<>(standard);
+        for (int i = 0; i < words.length - 1; i++) {
+            if (i == expected.size() || !allows(expected.get(i), words[i + 1])) {
+                throw new IllegalArgumentException("'" + text + "' is not allowed, allowed is the form "
+                        + new Indicator(kind, standard) + ", with numbers above 0 and up to " + LARGEST_PARAMETER);
+            }
+            values.set(i, Double.valueOf(words[i + 1]));
+        }
+        return new Indicator(kind, values);
+    }
+
+    /**
+     * Reads the request of a client: up to {@link #MOST_REQUESTED} indicators with commas between them.
+     *
+     * @throws IllegalArgumentException with the text and what is allowed
+     */
+    public static List<Indicator> parseAll(String text) {
+        List<String> words = text.isEmpty() ? List.of() : List.of(text.split(",", -1));
+        if (words.size() > MOST_REQUESTED) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not allowed, allowed are up to " + MOST_REQUESTED + " indicators");
+        }
+        return words.stream().map(Indicator::parse).distinct().toList();
+    }
+
+    private static boolean allows(IndicatorKind.Parameter parameter, String word) {
+        return (parameter.countsBars() ? WHOLE : DECIMAL).matcher(word).matches()
+                && Double.parseDouble(word) > 0
+                && Double.parseDouble(word) <= LARGEST_PARAMETER;
+    }
+
+    /** The name of each line, such as {@code macd_signal_12_26_9}. A decimal point becomes {@code p}. */
+    public List<String> columns() {
+        String suffix = joined("_").replace('.', 'p');
+        return kind.lines().stream().map(line -> kind.word() + line + suffix).toList();
+    }
+
+    int bars(int parameter) {
+        return parameters.get(parameter).intValue();
+    }
+
+    double factor(int parameter) {
+        return parameters.get(parameter);
+    }
+
+    private String joined(String separator) {
+        return parameters.stream()
+                .map(value -> separator
+                        + BigDecimal.valueOf(value).stripTrailingZeros().toPlainString())
+                .collect(Collectors.joining());
+    }
+
+    /** The text that {@link #parse} reads. */
+    @Override
+    public String toString() {
+        return kind.word() + joined(":");
+    }
+}

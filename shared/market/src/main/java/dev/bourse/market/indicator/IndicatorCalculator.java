@@ -1,0 +1,112 @@
+package dev.bourse.market.indicator;
+
+import dev.bourse.market.bar.Bar;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.DoubleStream;
+
+/**
+ * Computes indicators over one series of bars. It uses only the basic operations of IEEE 754, so the same bars give the
+ * same bits on every JVM. Used by one thread.
+ */
+public final class IndicatorCalculator {
+    /** A double has almost 16 digits. The last ones contain rounding errors. */
+    private static final MathContext SIGNIFICANT = new MathContext(13, RoundingMode.HALF_EVEN);
+
+    private final List<Indicator> indicators;
+    private final List<Line> lines;
+    private final double[] values;
+    private final FormulaMemory memory;
+
+    private record Line(String column, IndicatorKind.Unit unit) {}
+
+    /** A calculator that has seen no bar. */
+    public IndicatorCalculator(List<Indicator> indicators) {
+        this.indicators = List.copyOf(indicators);
+        this.lines = indicators.stream()
+                .flatMap(each -> each.columns().stream()
+                        .map(column -> new Line(column, each.kind().unit())))
+                .toList();
+        this.values = new double[lines.size()];
+        this.memory = new FormulaMemory(new double[0]);
+        Arrays.fill(values, Double.NaN);
+    }
+
+    private IndicatorCalculator(IndicatorCalculator model, double[] values, double[] cells) {
+        this.indicators = model.indicators;
+        this.lines = model.lines;
+        this.values = values;
+        this.memory = new FormulaMemory(cells);
+    }
+
+    /** The number of lines of all indicators. */
+    public int lines() {
+        return values.length;
+    }
+
+    /** Adds the next bar. A bar without prices has no effect. */
+    public void add(Bar bar) {
+        if (indicators.isEmpty() || bar.prices().isEmpty()) {
+            return;
+        }
+        memory.rewind();
+        Formulas formulas = new Formulas(memory, bar.prices().get(), bar.totals());
+        int line = 0;
+        for (Indicator indicator : indicators) {
+            for (double value : formulas.evaluate(indicator)) {
+                values[line++] = value;
+            }
+        }
+    }
+
+    /** Adds the next bar and returns it with the values of these indicators. Values that it already has are kept. */
+    public Bar annotate(Bar bar) {
+        add(bar);
+        if (indicators.isEmpty() || bar.prices().isEmpty()) {
+            return bar;
+        }
+        int averageDecimals = bar.prices().get().close().scale() + Bar.AVERAGE_DECIMALS;
+        Map<String, BigDecimal> known = new LinkedHashMap<>(bar.indicators());
+        for (int line = 0; line < values.length; line++) {
+            String column = lines.get(line).column();
+            value(line, averageDecimals, bar.totals().volume().scale())
+                    .ifPresent(value -> known.putIfAbsent(column, value));
+        }
+        return bar.with(known);
+    }
+
+    /** The value of a line at the newest bar, with the decimals of its unit. Empty if there are too few bars. */
+    public Optional<BigDecimal> value(int line, int averageDecimals, int sizeDecimals) {
+        int decimals = lines.get(line).unit().decimals(averageDecimals, sizeDecimals);
+        return Double.isFinite(values[line])
+                ? Optional.of(
+                        BigDecimal.valueOf(values[line]).round(SIGNIFICANT).setScale(decimals, RoundingMode.HALF_EVEN))
+                : Optional.empty();
+    }
+
+    /** An independent calculator that has seen the same bars. */
+    public IndicatorCalculator copy() {
+        return new IndicatorCalculator(this, values.clone(), memory.cells().clone());
+    }
+
+    /** The whole state, for {@link #restored}. */
+    public long[] snapshot() {
+        return DoubleStream.concat(Arrays.stream(values), Arrays.stream(memory.cells()))
+                .mapToLong(Double::doubleToLongBits)
+                .toArray();
+    }
+
+    /** A calculator of the same indicators that continues from a {@link #snapshot}. */
+    public IndicatorCalculator restored(long[] snapshot) {
+        double[] all =
+                Arrays.stream(snapshot).mapToDouble(Double::longBitsToDouble).toArray();
+        return new IndicatorCalculator(
+                this, Arrays.copyOf(all, values.length), Arrays.copyOfRange(all, values.length, all.length));
+    }
+}

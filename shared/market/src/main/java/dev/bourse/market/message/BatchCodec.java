@@ -1,0 +1,255 @@
+package dev.bourse.market.message;
+
+import dev.bourse.market.indicator.BarIndicator;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.LongBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Converts batches from and to bytes. The little-endian format has a byte for the kind, a byte for the version, the
+ * header, then the columns. docs/reference/protocol/batches.md describes it.
+ */
+public final class BatchCodec {
+    /** The only version that is written and read. */
+    public static final byte VERSION = 2;
+
+    private static final byte TICKS = 1;
+    private static final byte STATES = 2;
+    private static final byte SIGNALS = 3;
+    private static final int HEADER_BYTES = 2 + 4 + 5 * 8 + 4;
+
+    private BatchCodec() {}
+
+    /** Converts a batch to bytes. */
+    public static byte[] encode(Batch batch) {
+        return switch (batch) {
+            case TickBatch ticks -> encodeTicks(ticks);
+            case StateBatch states -> encodeStates(states);
+            case SignalBatch signals -> encodeSignals(signals);
+        };
+    }
+
+    /**
+     * Reads the batch between the buffer's position and its limit.
+     *
+     * @throws IllegalArgumentException if the bytes have another version or are not a batch
+     */
+    public static Batch decode(ByteBuffer bytes) {
+        ByteBuffer in = bytes.slice().order(ByteOrder.LITTLE_ENDIAN);
+        if (in.remaining() < HEADER_BYTES) {
+            throw new IllegalArgumentException(in.remaining() + " bytes are too few for a batch");
+        }
+        byte kind = in.get();
+        byte version = in.get();
+        if (version != VERSION) {
+            throw new IllegalArgumentException("batch version " + version + " is not known, known is " + VERSION);
+        }
+        BatchHeader header =
+                new BatchHeader(in.getInt(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
+        int size = in.getInt();
+        if (size < 0 || size > in.remaining()) {
+            throw new IllegalArgumentException("a batch of " + size + " does not fit " + in.remaining() + " bytes");
+        }
+        try {
+            return switch (kind) {
+                case TICKS -> decodeTicks(in, header, size);
+                case STATES -> decodeStates(in, header, size);
+                case SIGNALS -> decodeSignals(in, header, size);
+                default ->
+                    throw new IllegalArgumentException("batch kind " + kind + " is not known, known are 1, 2, 3");
+            };
+        } catch (BufferUnderflowException truncated) {
+            throw new IllegalArgumentException("a batch of " + size + " is cut short", truncated);
+        }
+    }
+
+    private static ByteBuffer start(byte kind, Batch batch, int bodyBytes) {
+        BatchHeader header = batch.header();
+        return ByteBuffer.allocate(HEADER_BYTES + bodyBytes)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put(kind)
+                .put(VERSION)
+                .putInt(header.partition())
+                .putLong(header.epoch())
+                .putLong(header.sequence())
+                .putLong(header.watermark())
+                .putLong(header.ingestedNanos())
+                .putLong(header.publishedNanos())
+                .putInt(batch.size());
+    }
+
+    private static byte[] encodeTicks(TickBatch batch) {
+        int size = batch.size();
+        ByteBuffer out = start(TICKS, batch, size * 40);
+        for (int i = 0; i < size; i++) {
+            out.putInt(batch.instrument(i))
+                    .putLong(batch.sequence(i))
+                    .putLong(batch.time(i))
+                    .putLong(batch.price(i))
+                    .putLong(batch.size(i))
+                    .putInt(batch.flags(i));
+        }
+        return out.array();
+    }
+
+    private static TickBatch decodeTicks(ByteBuffer in, BatchHeader header, int size) {
+        int[] instruments = new int[size];
+        long[] sequences = new long[size];
+        long[] times = new long[size];
+        long[] prices = new long[size];
+        long[] sizes = new long[size];
+        int[] flags = new int[size];
+        for (int i = 0; i < size; i++) {
+            instruments[i] = in.getInt();
+            sequences[i] = in.getLong();
+            times[i] = in.getLong();
+            prices[i] = in.getLong();
+            sizes[i] = in.getLong();
+            flags[i] = in.getInt();
+        }
+        return new TickBatch(header, instruments, sequences, times, prices, sizes, flags);
+    }
+
+    private static byte[] encodeStates(StateBatch batch) {
+        int size = batch.size();
+        List<Integer> lookbacks = batch.layout().lookbacks();
+        long[] records = batch.records();
+        List<byte[]> indicators = batch.layout().indicators().stream()
+                .map(indicator -> indicator.toString().getBytes(StandardCharsets.US_ASCII))
+                .toList();
+        int layoutBytes = 1
+                + lookbacks.size() * 4
+                + 2
+                + indicators.stream().mapToInt(text -> 1 + text.length).sum();
+        ByteBuffer out = start(STATES, batch, layoutBytes + size * 4 + records.length * 8);
+        out.put((byte) lookbacks.size());
+        lookbacks.forEach(out::putInt);
+        out.putShort((short) indicators.size());
+        indicators.forEach(text -> out.put((byte) text.length).put(text));
+        for (int i = 0; i < size; i++) {
+            out.putInt(batch.instrument(i));
+        }
+        LongBuffer longs = out.asLongBuffer();
+        longs.put(records);
+        return out.array();
+    }
+
+    private static StateBatch decodeStates(ByteBuffer in, BatchHeader header, int size) {
+        int count = in.get();
+        List<Integer> lookbacks = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            lookbacks.add(in.getInt());
+        }
+        List<BarIndicator> indicators = new ArrayList<>();
+        for (int left = in.getShort(); left > 0; left--) {
+            byte[] text = new byte[Byte.toUnsignedInt(in.get())];
+            in.get(text);
+            indicators.add(BarIndicator.parse(new String(text, StandardCharsets.US_ASCII)));
+        }
+        StateLayout layout = new StateLayout(lookbacks, indicators);
+        int[] instruments = new int[size];
+        for (int i = 0; i < size; i++) {
+            instruments[i] = in.getInt();
+        }
+        if (in.remaining() != (long) size * layout.stride() * Long.BYTES) {
+            throw new IllegalArgumentException(
+                    in.remaining() + " bytes are not " + size + " state records of " + layout.stride() + " longs");
+        }
+        long[] records = new long[size * layout.stride()];
+        in.asLongBuffer().get(records);
+        return new StateBatch(header, layout, instruments, records);
+    }
+
+    private static byte[] encodeSignals(SignalBatch batch) {
+        List<byte[]> parts = new ArrayList<>(batch.size());
+        int bytes = 0;
+        for (Signal signal : batch.signals()) {
+            byte[] part = encodeSignal(signal);
+            parts.add(part);
+            bytes += part.length;
+        }
+        ByteBuffer out = start(SIGNALS, batch, bytes);
+        parts.forEach(out::put);
+        return out.array();
+    }
+
+    private static byte[] encodeSignal(Signal signal) {
+        byte[][] texts = {
+            utf8(signal.symbol()),
+            utf8(signal.source().engine()),
+            utf8(signal.source().version()),
+            utf8(signal.signalClass())
+        };
+        int bytes = 4 + 3 * 8 + 2;
+        for (byte[] text : texts) {
+            bytes += 2 + text.length;
+        }
+        for (Signal.Input input : signal.inputs()) {
+            bytes += 2 + utf8(input.name()).length + 8 + 1;
+        }
+        ByteBuffer out = ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        out.putInt(signal.instrument())
+                .putLong(signal.strength())
+                .putLong(signal.cause().sequence())
+                .putLong(signal.cause().time());
+        for (byte[] text : texts) {
+            putText(out, text);
+        }
+        out.putShort((short) signal.inputs().size());
+        for (Signal.Input input : signal.inputs()) {
+            putText(out, utf8(input.name()));
+            out.putLong(input.value()).put((byte) input.decimals());
+        }
+        return out.array();
+    }
+
+    private static SignalBatch decodeSignals(ByteBuffer in, BatchHeader header, int size) {
+        List<Signal> signals = new ArrayList<>(size);
+        for (int i = 0; i < size; i++) {
+            int instrument = in.getInt();
+            long strength = in.getLong();
+            long sequence = in.getLong();
+            long time = in.getLong();
+            String symbol = getText(in);
+            String engine = getText(in);
+            String version = getText(in);
+            String signalClass = getText(in);
+            int count = Short.toUnsignedInt(in.getShort());
+            List<Signal.Input> inputs = new ArrayList<>(count);
+            for (int j = 0; j < count; j++) {
+                inputs.add(new Signal.Input(getText(in), in.getLong(), in.get()));
+            }
+            signals.add(new Signal(
+                    instrument,
+                    symbol,
+                    new Signal.Source(engine, version),
+                    signalClass,
+                    strength,
+                    new Signal.Cause(sequence, time),
+                    inputs));
+        }
+        return new SignalBatch(header, signals);
+    }
+
+    private static byte[] utf8(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        if (bytes.length > 0xffff) {
+            throw new IllegalArgumentException("a text of " + bytes.length + " bytes is too long, allowed are 65535");
+        }
+        return bytes;
+    }
+
+    private static void putText(ByteBuffer out, byte[] text) {
+        out.putShort((short) text.length).put(text);
+    }
+
+    private static String getText(ByteBuffer in) {
+        byte[] text = new byte[Short.toUnsignedInt(in.getShort())];
+        in.get(text);
+        return new String(text, StandardCharsets.UTF_8);
+    }
+}

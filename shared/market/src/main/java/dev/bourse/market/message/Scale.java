@@ -1,0 +1,16 @@
+package dev.bourse.market.message;
+
+import dev.bourse.market.instrument.Instrument;
+
+/**
+ * The decimals of an instrument's values.
+ *
+ * @param fine decimals of averages
+ */
+public record Scale(int price, int size, int fine) {
+    /** The decimals with which an instrument was registered. */
+    public static Scale of(Instrument instrument) {
+        int price = instrument.priceDecimals();
+        return new Scale(price, instrument.sizeDecimals(), price + StateField.FINE_DECIMALS);
+    }
+}

@@ -1,0 +1,67 @@
+package dev.bourse.market.message;
+
+import dev.bourse.market.instrument.Instrument;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+
+/**
+ * Packs the column {@link StateField#DECIMALS}, which tells how the decimals of a record differ from those of its
+ * instrument. From the lowest byte on, it has the extra decimals of prices, those of sizes, the decimals that averages
+ * lack, and the digits that were cut from the session's volume. The upper half is the value of these digits.
+ */
+public final class StateDecimals {
+    /** The most digits of a volume that the upper half holds. That is enough for 10^9 trades of the largest size. */
+    private static final int REST_DIGITS = 9;
+
+    private StateDecimals() {}
+
+    /** The column for a state with this scale. */
+    public static long pack(Instrument instrument, Scale scale) {
+        long price = (long) scale.price() - instrument.priceDecimals();
+        long size = (long) scale.size() - instrument.sizeDecimals();
+        long lacking = (long) scale.price() + StateField.FINE_DECIMALS - scale.fine();
+        return price | (size << 8) | (lacking << 16);
+    }
+
+    /** The reverse of {@link #pack}. */
+    public static Scale scale(Instrument instrument, long packed) {
+        int price = instrument.priceDecimals() + part(packed, 0);
+        return new Scale(price, instrument.sizeDecimals() + part(packed, 1), price + fineDigits(packed));
+    }
+
+    /** The decimals that averages have in addition to those of prices. */
+    public static int fineDigits(long packed) {
+        return StateField.FINE_DECIMALS - part(packed, 2);
+    }
+
+    /** Writes a session's volume of any size into a record that has its decimals already. */
+    public static void putVolume(BigInteger units, long[] record, int at) {
+        int cut = 0;
+        BigInteger leading = units;
+        while (leading.bitLength() >= Long.SIZE) {
+            leading = leading.divide(BigInteger.TEN);
+            cut++;
+        }
+        long rest = units.mod(BigInteger.TEN.pow(cut))
+                .divide(BigInteger.TEN.pow(Math.max(0, cut - REST_DIGITS)))
+                .longValueExact();
+        record[at + StateField.SESSION_VOLUME.ordinal()] = leading.longValueExact();
+        record[at + StateField.DECIMALS.ordinal()] |= ((long) cut << 24) | (rest << Integer.SIZE);
+    }
+
+    /** The decimals of the column {@link StateField#SESSION_VOLUME}. They can be negative. */
+    static int ofVolume(Instrument instrument, long packed) {
+        return instrument.sizeDecimals() + part(packed, 1) - part(packed, 3);
+    }
+
+    /** The part of the session's volume that its column lacks. */
+    static BigDecimal restOfVolume(Instrument instrument, long packed) {
+        return BigDecimal.valueOf(
+                (packed >> Integer.SIZE) & Integer.MAX_VALUE,
+                ofVolume(instrument, packed) + Math.min(part(packed, 3), REST_DIGITS));
+    }
+
+    private static int part(long packed, int index) {
+        return (int) (packed >>> (index * Byte.SIZE)) & 0xff;
+    }
+}

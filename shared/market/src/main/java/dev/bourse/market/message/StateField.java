@@ -1,0 +1,77 @@
+package dev.bourse.market.message;
+
+/**
+ * The columns of a state record, in their order. {@link #DECIMALS} defines the units of prices and sizes. Columns
+ * marked <em>fine</em> are averages in price units with up to {@link #FINE_DECIMALS} more decimals, rounded half even.
+ * A column without a value has {@link #ABSENT}.
+ */
+public enum StateField {
+    /** The instrument's sequence of the tick that made this state. */
+    SEQUENCE,
+    /** Event time of that tick, milliseconds since 1970. */
+    TIME,
+    /** The price of the newest trade by event time. Until the first trade, the mid stands in. */
+    LAST,
+    /** The size of that trade. */
+    SIZE,
+    /** First price of the session. */
+    SESSION_OPEN,
+    /** Highest price of the session. */
+    SESSION_HIGH,
+    /** Lowest price of the session. */
+    SESSION_LOW,
+    /** Sum of sizes of the session. If it exceeds a long, its last digits are in {@link #DECIMALS}. */
+    SESSION_VOLUME,
+    /** Number of trades of the session. */
+    SESSION_TRADES,
+    /** Volume-weighted price of the session, <em>fine</em>. */
+    SESSION_VWAP,
+    /** Average price of the last minute, <em>fine</em>. */
+    AVERAGE_1M,
+    /** Average price of the last 5 minutes, <em>fine</em>. */
+    AVERAGE_5M,
+    /** Average price of the last 15 minutes, <em>fine</em>. */
+    AVERAGE_15M,
+    /** Average price of the last 60 minutes, <em>fine</em>. */
+    AVERAGE_60M,
+    /** Average price of the session, <em>fine</em>. */
+    AVERAGE_SESSION,
+    /** Exponential average with the shorter period, <em>fine</em>. */
+    EXPONENTIAL_SHORT,
+    /** Exponential average with the longer period, <em>fine</em>. */
+    EXPONENTIAL_LONG,
+    /** The best bid. */
+    BID,
+    /** The best ask. */
+    ASK,
+    /** The size at the best bid. */
+    BID_SIZE,
+    /** The size at the best ask. */
+    ASK_SIZE,
+    /** The middle of bid and ask, <em>fine</em>. */
+    MID,
+    /** The ask minus the bid. */
+    SPREAD,
+    /** The bid that was in force at the time of the trade of {@link #LAST}. */
+    LAST_BID,
+    /** The ask that was in force at that time. */
+    LAST_ASK,
+    /** The aggressor of that trade: 1 for the buyer, -1 for the seller. */
+    LAST_SIDE,
+    /** The decimals of the other columns, see {@link StateDecimals}. Not shown to people. */
+    DECIMALS;
+
+    /** The most decimals that a fine column has in addition to those of the price. */
+    public static final int FINE_DECIMALS = 4;
+
+    /** Marks a column without a value. */
+    public static final long ABSENT = Long.MIN_VALUE;
+
+    /** The number of columns before those of the lookbacks. */
+    public static final int COUNT = values().length;
+
+    /** Whether this is an average over the session or over a window of minutes. */
+    public boolean isTimeAverage() {
+        return compareTo(SESSION_VWAP) >= 0 && compareTo(AVERAGE_SESSION) <= 0;
+    }
+}

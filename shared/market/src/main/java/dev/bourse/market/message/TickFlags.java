@@ -1,0 +1,131 @@
+package dev.bourse.market.message;
+
+/**
+ * The flags of a tick, in one int: its kind, the aggressor, what it counts for, and its extra decimals. Combine them
+ * with {@code |}, such as {@code BUY | VOLUME_ONLY}. 0 is a plain trade.
+ */
+public final class TickFlags {
+    /** Kind: a trade. */
+    public static final int TRADE = 0;
+
+    /** Kind: the best bid. The size is 0 if the source has none. */
+    public static final int BID = 1;
+
+    /** Kind: the best ask. The size is 0 if the source has none. */
+    public static final int ASK = 2;
+
+    /** Kind: cancels an earlier trade. Time, price, size and the other flags are those of that trade. */
+    public static final int CANCEL = 3;
+
+    /** Kind: a split. The price is the number of new shares for {@code size} old ones. Neither has decimals. */
+    public static final int SPLIT = 4;
+
+    /** The buyer was the aggressor. */
+    public static final int BUY = 1 << 3;
+
+    /** The seller was the aggressor. */
+    public static final int SELL = 1 << 4;
+
+    /** The trade does not set a high or low. */
+    public static final int NO_HIGH_LOW = 1 << 5;
+
+    /**
+     * The trade does not set an open, close or last price. On a quote: the source has trades too, so the mid does not
+     * stand in for them.
+     */
+    public static final int NO_LAST = 1 << 6;
+
+    /** The trade does not count for volume, VWAP or the number of trades. */
+    public static final int NO_VOLUME = 1 << 7;
+
+    /** The trade sets no price. */
+    public static final int VOLUME_ONLY = NO_HIGH_LOW | NO_LAST;
+
+    /** On a bid: the ask of the same quote follows, and both take effect together. */
+    public static final int ASK_FOLLOWS = 1 << 8;
+
+    /** On a bid or ask: this side has no orders. Price and size are 0. */
+    public static final int EMPTY = 1 << 9;
+
+    /** The tick is not a trade of its own, such as a price of a bar that was read from a file. */
+    public static final int NO_COUNT = 1 << 10;
+
+    private static final int KIND_MASK = 7;
+    private static final int PRICE_SHIFT = 16;
+    private static final int SIZE_SHIFT = 21;
+    private static final int DECIMALS_MASK = 31;
+
+    private TickFlags() {}
+
+    /** One of {@link #TRADE}, {@link #BID}, {@link #ASK}, {@link #CANCEL} and {@link #SPLIT}. */
+    public static int kind(int flags) {
+        return flags & KIND_MASK;
+    }
+
+    public static boolean isTrade(int flags) {
+        return kind(flags) == TRADE;
+    }
+
+    public static boolean isQuote(int flags) {
+        return kind(flags) == BID || kind(flags) == ASK;
+    }
+
+    public static boolean isBuy(int flags) {
+        return (flags & BUY) != 0;
+    }
+
+    public static boolean isSell(int flags) {
+        return (flags & SELL) != 0;
+    }
+
+    /** The aggressor as {@code buy} or {@code sell}, empty if it is not known. */
+    public static String aggressor(int flags) {
+        if (isBuy(flags)) {
+            return "buy";
+        }
+        return isSell(flags) ? "sell" : "";
+    }
+
+    public static boolean setsHighLow(int flags) {
+        return (flags & NO_HIGH_LOW) == 0;
+    }
+
+    public static boolean setsLast(int flags) {
+        return (flags & NO_LAST) == 0;
+    }
+
+    public static boolean countsVolume(int flags) {
+        return (flags & NO_VOLUME) == 0;
+    }
+
+    /** Whether the tick adds to the number of trades. */
+    public static boolean countsAsTrade(int flags) {
+        return (flags & (NO_VOLUME | NO_COUNT)) == 0;
+    }
+
+    /**
+     * The flags of a tick whose price and size have more decimals than its instrument was registered with. The
+     * instrument's state grows to these decimals.
+     *
+     * @param price 0 to 31
+     * @param size 0 to 31
+     */
+    public static int extraDecimals(int price, int size) {
+        return (price << PRICE_SHIFT) | (size << SIZE_SHIFT);
+    }
+
+    /** See {@link #extraDecimals}. */
+    public static int extraPriceDecimals(int flags) {
+        return (flags >>> PRICE_SHIFT) & DECIMALS_MASK;
+    }
+
+    /** See {@link #extraDecimals}. */
+    public static int extraSizeDecimals(int flags) {
+        return (flags >>> SIZE_SHIFT) & DECIMALS_MASK;
+    }
+
+    /** The flags without the extra decimals. */
+    public static int withoutDecimals(int flags) {
+        return flags & ((1 << PRICE_SHIFT) - 1);
+    }
+}

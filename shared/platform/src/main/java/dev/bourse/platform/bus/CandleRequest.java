@@ -1,0 +1,52 @@
+package dev.bourse.platform.bus;
+
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.instrument.Instrument;
+import io.vertx.core.json.JsonObject;
+
+/**
+ * A request to the history for candles that the analysis does not have. The answer has the field {@code bars} in the
+ * form of {@link BarJson}, oldest first.
+ *
+ * @param symbol the instrument
+ * @param period the length of a candle
+ * @param before only candles that start before this time in milliseconds, or {@link #NOW}
+ * @param limit most candles. The newest are sent
+ * @param priceDecimals fewest decimals of the prices
+ * @param sizeDecimals fewest decimals of the volume
+ */
+public record CandleRequest(
+        String symbol, BarSize period, long before, int limit, int priceDecimals, int sizeDecimals) {
+    /** The address of the history on the event bus. */
+    public static final String ADDRESS = "history.candles";
+    /** Selects the newest candles. */
+    public static final long NOW = Long.MAX_VALUE;
+
+    /** A request for an instrument. */
+    public static CandleRequest of(Instrument instrument, BarSize period, long before, int limit) {
+        return new CandleRequest(
+                instrument.symbol(), period, before, limit, instrument.priceDecimals(), instrument.sizeDecimals());
+    }
+
+    /** Reads the message of {@link #json}. */
+    public static CandleRequest of(JsonObject message) {
+        return new CandleRequest(
+                message.getString("symbol"),
+                BarSize.parse(message.getString("period")),
+                message.getLong("before"),
+                message.getInteger("limit"),
+                message.getInteger("priceDecimals"),
+                message.getInteger("sizeDecimals"));
+    }
+
+    /** The message on the event bus. */
+    public JsonObject json() {
+        return new JsonObject()
+                .put("symbol", symbol)
+                .put("period", period.toString())
+                .put("before", before)
+                .put("limit", limit)
+                .put("priceDecimals", priceDecimals)
+                .put("sizeDecimals", sizeDecimals);
+    }
+}

@@ -1,0 +1,123 @@
+package dev.bourse.platform.cluster;
+
+import dev.bourse.platform.cluster.replay.LogOptions;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.partition.Partitions;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The options of the cluster and of this process as its member.
+ *
+ * @param join false for a process without a cluster: a single member that neither searches for others nor accepts them
+ * @param node the name of the process. If it is empty, the name consists of the group and the process id
+ * @param partitions the partitions of the instruments. All members need the same number
+ * @param release maximum time for a partition to drain before it is handed over
+ * @param logs the options of the replay logs
+ * @param quorum the members that are needed to work
+ * @param backups the copies of all data in the cluster
+ * @param hazelcast the configuration of Hazelcast
+ */
+public record ClusterOptions(
+        boolean join,
+        Optional<String> node,
+        Partitions partitions,
+        Duration release,
+        LogOptions logs,
+        QuorumOptions quorum,
+        Backups backups,
+        HazelcastOptions hazelcast) {
+    private static final int MOST_MEMBERS = 10_000;
+
+    /**
+     * The members that are needed to work.
+     *
+     * @param minimum minimum number of visible members. With fewer, this process stops its work, because it may be
+     *     separated from the majority
+     * @param size number of members with data if all are running, or 0 if it is not known. With a size, only a majority
+     *     may work, or exactly half of the members with the oldest one
+     */
+    public record QuorumOptions(int minimum, int size) {}
+
+    /**
+     * The copies of all data in the cluster.
+     *
+     * @param count number of copies, each in another process
+     * @param apart distance between data and its copies
+     */
+    public record Backups(int count, BackupApart apart) {}
+
+    /**
+     * Hazelcast's configuration, and the settings that override parts of it.
+     *
+     * @param config the configuration. If it is empty, the {@code cluster.xml} in the jar applies
+     * @param name the cluster's name
+     * @param host the address to listen on and to publish
+     * @param port the first port to try
+     * @param members addresses of other members, as host or host:port. They override the TCP members
+     * @param managementCenter whether Hazelcast Management Center may connect, from this machine
+     */
+    public record HazelcastOptions(
+            Optional<Path> config,
+            Optional<String> name,
+            Optional<String> host,
+            Optional<Integer> port,
+            List<String> members,
+            boolean managementCenter) {}
+
+    /** The distance between data and its copies. */
+    public enum BackupApart {
+        /** In another process, which may be on the same machine. */
+        MEMBER,
+        /** On another machine. */
+        HOST,
+        /** In another zone, which Hazelcast's discovery reports. */
+        ZONE
+    }
+
+    /** @param join the default of {@code cluster.join} */
+    public static ClusterOptions from(Settings settings, boolean join) {
+        boolean joins = settings.flag("cluster.join", join);
+        return new ClusterOptions(
+                joins,
+                settings.text("node.name"),
+                new Partitions(settings.integer("cluster.partitions", Partitions.DEFAULT.count(), 1, 4096)),
+                settings.duration(
+                        "cluster.release-timeout",
+                        Duration.ofSeconds(5),
+                        Duration.ofMillis(100),
+                        Duration.ofMinutes(5)),
+                LogOptions.from(settings, joins),
+                quorum(settings, joins),
+                new Backups(
+                        settings.integer("cluster.backups", 1, 0, 6),
+                        settings.choice("cluster.backup-apart", BackupApart.MEMBER)),
+                hazelcast(settings));
+    }
+
+    /** Without a cluster, the process works alone. */
+    private static QuorumOptions quorum(Settings settings, boolean joins) {
+        int size = settings.integer("cluster.size", 0, 0, MOST_MEMBERS);
+        int half = Math.max(1, (size + 1) / 2);
+        int minimum = settings.integer("cluster.minimum", half, 1, MOST_MEMBERS);
+        if (minimum < half) {
+            settings.fault(
+                    "cluster.minimum",
+                    "'" + minimum + "' is not allowed with cluster.size=" + size + ", allowed is " + half + " or more");
+        }
+        return joins ? new QuorumOptions(minimum, size) : new QuorumOptions(1, 0);
+    }
+
+    private static HazelcastOptions hazelcast(Settings settings) {
+        int port = settings.integer("cluster.port", -1, -1, 65535);
+        return new HazelcastOptions(
+                settings.readableFile("cluster.config"),
+                settings.text("cluster.name"),
+                settings.text("cluster.host"),
+                port < 0 ? Optional.empty() : Optional.of(port),
+                settings.list("cluster.members", List.of()),
+                settings.flag("cluster.management-center", false));
+    }
+}

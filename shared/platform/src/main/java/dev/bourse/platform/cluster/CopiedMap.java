@@ -1,0 +1,68 @@
+package dev.bourse.platform.cluster;
+
+import com.hazelcast.core.LifecycleEvent;
+import com.hazelcast.map.IMap;
+import dev.bourse.platform.cluster.member.MapMirror;
+import dev.bourse.platform.cluster.registry.DiskMap;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Copies a small map of the cluster to a file of this member, change by change. Safe for all threads. */
+final class CopiedMap {
+    private static final Logger LOG = LoggerFactory.getLogger(CopiedMap.class);
+
+    private final MapMirror<Object, Object> mirror;
+    private final Path path;
+    private @Nullable DiskMap file;
+
+    private CopiedMap(Vertx vertx, IMap<Object, Object> map, Path path) {
+        this.path = path;
+        mirror = new MapMirror<>(vertx, map, (key, before, after) -> changed(key, after));
+    }
+
+    /** Completes when the file has the whole map. Until then, it stays as it was. */
+    static Future<Void> start(Node node, String name, Path path) {
+        CopiedMap copy = new CopiedMap(node.vertx(), node.hazelcast().getMap(name), path);
+        node.hazelcast().getLifecycleService().addLifecycleListener(event -> {
+            if (event.getState() == LifecycleEvent.LifecycleState.MERGED) {
+                copy.mirror
+                        .reload()
+                        .onFailure(failure -> LOG.error("cannot copy {} after a merge of the cluster", name, failure));
+            }
+        });
+        return copy.mirror
+                .start()
+                .compose(loaded -> node.vertx()
+                        .executeBlocking(
+                                () -> {
+                                    copy.writeAll();
+                                    return null;
+                                },
+                                false));
+    }
+
+    private synchronized void writeAll() throws IOException {
+        file = new DiskMap(path, mirror.entries());
+    }
+
+    private synchronized void changed(Object key, @Nullable Object value) {
+        if (file == null) {
+            return;
+        }
+        try {
+            if (value == null) {
+                file.delete(key);
+            } else {
+                file.store(key, value);
+            }
+        } catch (UncheckedIOException failure) {
+            LOG.error("cannot write to {}, retrying with the next change", path, failure);
+        }
+    }
+}

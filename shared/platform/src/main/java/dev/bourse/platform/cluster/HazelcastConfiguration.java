@@ -1,0 +1,213 @@
+package dev.bourse.platform.cluster;
+
+import com.hazelcast.config.AdvancedNetworkConfig;
+import com.hazelcast.config.ClassFilter;
+import com.hazelcast.config.Config;
+import com.hazelcast.config.InterfacesConfig;
+import com.hazelcast.config.JavaSerializationFilterConfig;
+import com.hazelcast.config.JoinConfig;
+import com.hazelcast.config.NetworkConfig;
+import com.hazelcast.config.PartitionGroupConfig;
+import com.hazelcast.config.ServerSocketEndpointConfig;
+import com.hazelcast.config.SplitBrainProtectionConfig;
+import com.hazelcast.spi.properties.ClusterProperty;
+import com.hazelcast.spi.properties.HazelcastProperties;
+import com.hazelcast.splitbrainprotection.SplitBrainProtectionOn;
+import dev.bourse.platform.cluster.ClusterOptions.Backups;
+import dev.bourse.platform.cluster.ClusterOptions.HazelcastOptions;
+import dev.bourse.platform.cluster.member.ClusterNames;
+import dev.bourse.platform.cluster.member.PauseDetector;
+import dev.bourse.platform.cluster.member.ProcessIdentity;
+import dev.bourse.platform.cluster.member.Quorum;
+import dev.bourse.platform.cluster.member.QuorumCheck;
+import dev.bourse.platform.cluster.ownership.HighestMergePolicy;
+import dev.bourse.platform.cluster.registry.DiskMap;
+import dev.bourse.platform.cluster.replay.HazelcastCheckpointStore;
+import dev.bourse.platform.cluster.replay.HazelcastReplayLog;
+import dev.bourse.platform.cluster.replay.LogSerializers;
+import dev.bourse.platform.time.Clock;
+
+/** Creates Hazelcast's configuration from {@code cluster.xml} and the options of the cluster. */
+final class HazelcastConfiguration {
+    /** Prefix of Bourse's maps. The other maps belong to Vert.x. */
+    private static final String PREFIX = "bourse.";
+
+    /** First port to try for Management Center. */
+    private static final int CLIENT_PORT = 5801;
+
+    private HazelcastConfiguration() {}
+
+    static Config of(
+            ClusterOptions options, ProcessIdentity identity, QuorumCheck quorumCheck, PauseDetector pauseDetector) {
+        HazelcastOptions hazelcast = options.hazelcast();
+        Config config = ClusterXml.load(hazelcast.config());
+        config.setInstanceName(identity.node()).setProperty("hazelcast.logging.type", "slf4j");
+        hazelcast.name().ifPresent(config::setClusterName);
+        LogSerializers.register(config.getSerializationConfig());
+        NetworkConfig network = config.getNetworkConfig();
+        hazelcast
+                .host()
+                .ifPresent(
+                        host -> network.getInterfaces().clear().setEnabled(true).addInterface(host));
+        hazelcast.port().ifPresent(network::setPort);
+        if (!hazelcast.members().isEmpty()) {
+            network.getJoin()
+                    .getTcpIpConfig()
+                    .setEnabled(true)
+                    .setMembers(hazelcast.members())
+                    .setRequiredMember(null);
+        }
+        if (!options.join()) {
+            standAlone(config, identity, hazelcast.managementCenter());
+        }
+        separateEndpoints(config, hazelcast.managementCenter());
+        // Only Management Center reads Hazelcast's metrics.
+        config.getMetricsConfig().setEnabled(hazelcast.managementCenter());
+        filterClasses(config);
+        configureBackups(config, options.backups());
+        requireQuorum(config, quorumCheck, pauseDetector);
+        options.logs()
+                .folder()
+                .filter(folder -> !options.join())
+                .ifPresent(folder -> DiskMap.configure(config, folder));
+        if (options.quorum().size() > 0) {
+            keepHighest(config);
+        }
+        config.getMemberAttributeConfig()
+                .setAttribute(ClusterNames.GROUPS, String.join(",", identity.groups()))
+                .setAttribute(ClusterNames.NODE, identity.node())
+                .setAttribute(ClusterNames.NAME, identity.name())
+                .setAttribute(ClusterNames.VERSION, identity.version())
+                .setAttribute(ClusterNames.PROCESS, String.valueOf(ProcessHandle.current().pid()))
+                .setAttribute(ClusterNames.STARTED, String.valueOf(Clock.SYSTEM.millis()));
+        return config;
+    }
+
+    /**
+     * Clients cannot connect to the port of the members. If clients are allowed, they have a separate port on loopback.
+     * Hazelcast's open edition only checks the cluster name of a client.
+     */
+    private static void separateEndpoints(Config config, boolean clients) {
+        NetworkConfig network = config.getNetworkConfig();
+        AdvancedNetworkConfig separate = config.getAdvancedNetworkConfig()
+                .setEnabled(true)
+                .setJoin(network.getJoin())
+                .setMemberAddressProviderConfig(network.getMemberAddressProviderConfig())
+                .setIcmpFailureDetectorConfig(network.getIcmpFailureDetectorConfig());
+        ServerSocketEndpointConfig members = new ServerSocketEndpointConfig()
+                .setPort(network.getPort())
+                .setPortCount(network.getPortCount())
+                .setPortAutoIncrement(network.isPortAutoIncrement())
+                .setReuseAddress(network.isReuseAddress())
+                .setPublicAddress(network.getPublicAddress())
+                .setInterfaces(network.getInterfaces())
+                .setOutboundPorts(network.getOutboundPorts())
+                .setOutboundPortDefinitions(network.getOutboundPortDefinitions());
+        separate.setMemberEndpointConfig(members);
+        if (clients) {
+            separate.setClientEndpointConfig(new ServerSocketEndpointConfig()
+                    .setPort(CLIENT_PORT)
+                    .setInterfaces(new InterfacesConfig().setEnabled(true).addInterface("127.0.0.1")));
+        }
+    }
+
+    /** Limits the classes that Java serialization may create from network data. */
+    private static void filterClasses(Config config) {
+        ClassFilter allowed = new ClassFilter()
+                .addPrefixes(
+                        "[", "com.hazelcast.", "dev.bourse.", "io.vertx.", "java.lang.", "java.time.", "java.util.")
+                .addClasses(
+                        "java.io.EOFException",
+                        "java.io.IOException",
+                        "java.io.UncheckedIOException",
+                        "java.net.ConnectException",
+                        "java.net.SocketException",
+                        "java.nio.channels.ClosedChannelException");
+        // Some classes in these packages call methods by name or load other classes.
+        ClassFilter rejected = new ClassFilter()
+                .addPrefixes(
+                        "com.hazelcast.jet.",
+                        "com.hazelcast.org.",
+                        "com.hazelcast.shaded.",
+                        "com.hazelcast.sql.",
+                        "java.lang.invoke.",
+                        "java.lang.reflect.");
+        config.getSerializationConfig()
+                .setJavaSerializationFilterConfig(new JavaSerializationFilterConfig()
+                        .setDefaultsDisabled(true)
+                        .setWhitelist(allowed)
+                        .setBlacklist(rejected));
+    }
+
+    private static void configureBackups(Config config, Backups backups) {
+        // A lease whose last change is lost is acquired again with a higher epoch, so its copies are asynchronous.
+        // After a death, synchronous copies would wait for the dead process.
+        config.getMapConfigs()
+                .forEach((name, map) -> map.setBackupCount(name.equals(ClusterNames.LEASES) ? 0 : backups.count())
+                        .setAsyncBackupCount(name.equals(ClusterNames.LEASES) ? backups.count() : 0));
+        // These copies are asynchronous too, because each process restores its own entries if they are lost.
+        config.getMultiMapConfigs()
+                .values()
+                .forEach(map -> map.setBackupCount(0).setAsyncBackupCount(backups.count()));
+        switch (backups.apart()) {
+            case MEMBER -> config.getPartitionGroupConfig().setEnabled(false);
+            case HOST ->
+                config.getPartitionGroupConfig()
+                        .setEnabled(true)
+                        .setGroupType(PartitionGroupConfig.MemberGroupType.HOST_AWARE);
+            case ZONE ->
+                config.getPartitionGroupConfig()
+                        .setEnabled(true)
+                        .setGroupType(PartitionGroupConfig.MemberGroupType.ZONE_AWARE);
+        }
+    }
+
+    /** Rejects changes of Bourse's maps by members without a quorum. */
+    private static void requireQuorum(Config config, QuorumCheck quorumCheck, PauseDetector pauseDetector) {
+        if (quorumCheck.isRequired()) {
+            pauseDetector.heartbeatTimeout(
+                    new HazelcastProperties(config).getMillis(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS));
+            // Hazelcast requires a number of 2 or more, but ignores it if there is a function.
+            config.addSplitBrainProtectionConfig(
+                    new SplitBrainProtectionConfig(ClusterNames.QUORUM, true, Math.max(2, quorumCheck.minimum()))
+                            .setFunctionImplementation(members -> pauseDetector.isActive(Quorum.now())
+                                    && quorumCheck.isMet(Quorum.countedMembers(members), Quorum.now()))
+                            .setProtectOn(SplitBrainProtectionOn.WRITE));
+            config.getMapConfigs().values().stream()
+                    .filter(map -> map.getName().startsWith(PREFIX))
+                    .forEach(map -> map.setSplitBrainProtectionName(ClusterNames.QUORUM));
+        }
+    }
+
+    /**
+     * After a split into equal halves, Hazelcast may merge the half that worked into the suspended one. Only the half
+     * that worked has added data, so the higher entries are correct.
+     */
+    private static void keepHighest(Config config) {
+        config.getMapConfigs().values().stream()
+                .filter(map -> map.getName().startsWith(HazelcastReplayLog.MAPS)
+                        || map.getName().startsWith(HazelcastCheckpointStore.MAPS))
+                .forEach(map -> {
+                    map.getMergePolicyConfig().setPolicy(HighestMergePolicy.class.getName());
+                    // Without these statistics, Hazelcast passes no entries to a custom merge policy.
+                    map.setPerEntryStatsEnabled(true);
+                });
+    }
+
+    /**
+     * A random cluster name keeps other processes on this machine from joining. Management Center needs a known name,
+     * and can change all data anyway.
+     */
+    private static void standAlone(Config config, ProcessIdentity identity, boolean managementCenter) {
+        if (!managementCenter) {
+            config.setClusterName("bourse-alone-" + identity.node());
+        }
+        // Each map is loaded partition by partition, and a single member has nothing to distribute.
+        config.setProperty(ClusterProperty.PARTITION_COUNT.getName(), "2");
+        JoinConfig join = config.getNetworkConfig().getJoin();
+        join.getAutoDetectionConfig().setEnabled(false);
+        join.getMulticastConfig().setEnabled(false);
+        join.getTcpIpConfig().setEnabled(false);
+        join.getKubernetesConfig().setEnabled(false);
+    }
+}

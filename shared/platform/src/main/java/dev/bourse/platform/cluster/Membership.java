@@ -1,0 +1,292 @@
+package dev.bourse.platform.cluster;
+
+import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastException;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.IMap;
+import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
+import dev.bourse.platform.bus.BatchMessageCodec;
+import dev.bourse.platform.bus.Retry;
+import dev.bourse.platform.cluster.member.ClusterRetry;
+import dev.bourse.platform.cluster.member.FirstValue;
+import dev.bourse.platform.cluster.member.MigrationDelay;
+import dev.bourse.platform.cluster.member.PauseDetector;
+import dev.bourse.platform.cluster.member.ProcessIdentity;
+import dev.bourse.platform.cluster.member.Quorum;
+import dev.bourse.platform.cluster.member.QuorumCheck;
+import dev.bourse.platform.cluster.member.VertxCluster;
+import dev.bourse.platform.cluster.ownership.HazelcastOwnership;
+import dev.bourse.platform.cluster.registry.HazelcastInstruments;
+import dev.bourse.platform.cluster.replay.LogOptions;
+import dev.bourse.platform.cluster.replay.Logs;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxBuilder;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.eventbus.EventBusOptions;
+import io.vertx.core.internal.VertxInternal;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The membership of this process in the cluster, from {@link #join} to {@link #leave}. Joining blocks its thread for
+ * one to two seconds.
+ */
+public final class Membership {
+    private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
+    /** Repeats a call if a member left in the meantime. */
+    private static final Retry RETRY = new Retry(Duration.ofMillis(500), Duration.ofMillis(500), Integer.MAX_VALUE);
+
+    private static final long ANNOUNCE_SECONDS = 5;
+    /**
+     * Short timeouts, so that the event bus reconnects soon after a network partition. By default, it waits 60 s for a
+     * connection and 40 s for an answer, and all messages wait with it.
+     */
+    private static final int CONNECT_MILLIS = 3_000;
+
+    private static final long PING_MILLIS = 2_000;
+    private static final long PING_REPLY_MILLIS = 10_000;
+
+    private final Node node;
+    private final HazelcastOwnership ownership;
+    private final Quorum quorum;
+    private final ClusterRegistry registry;
+    private final Supplier<Future<Void>> resume;
+
+    private Membership(
+            Node node,
+            HazelcastOwnership ownership,
+            Quorum quorum,
+            ClusterRegistry registry,
+            Supplier<Future<Void>> resume) {
+        this.node = node;
+        this.ownership = ownership;
+        this.quorum = quorum;
+        this.registry = registry;
+        this.resume = resume;
+    }
+
+    /**
+     * Starts a Hazelcast member and a Vert.x that uses it. Call it from a thread that may block.
+     *
+     * @param vertx adds options to Vert.x's builder, such as its metrics
+     * @throws StartFailure if the configuration is wrong or a port is taken
+     */
+    public static Future<Membership> join(
+            ClusterOptions options, ProcessIdentity identity, Telemetry telemetry, UnaryOperator<VertxBuilder> vertx) {
+        QuorumCheck quorumCheck =
+                new QuorumCheck(options.quorum().minimum(), options.quorum().size());
+        PauseDetector pauseDetector = new PauseDetector();
+        HazelcastInstance hazelcast = start(options, identity, quorumCheck, pauseDetector);
+        MigrationDelay.in(hazelcast);
+        Quorum quorum = new Quorum(hazelcast, quorumCheck, pauseDetector, identity.node());
+        Promise<Membership> joined = Promise.promise();
+        VertxBuilder builder = vertx.apply(Vertx.builder().with(vertxOptions(hazelcast)));
+        // Without a cluster, the event bus needs no port.
+        (options.join()
+                        ? builder.withClusterManager(new VertxCluster(hazelcast))
+                                .buildClustered()
+                        : Future.succeededFuture(builder.build()))
+                .onFailure(failure -> end(Optional.empty(), hazelcast::shutdown, () -> joined.fail(failure)))
+                .onSuccess(started -> Future.succeededFuture(started)
+                        .compose(running -> assemble(options, identity, telemetry, quorum, hazelcast, running))
+                        .onSuccess(joined::complete)
+                        .onFailure(
+                                failure -> end(Optional.of(started), hazelcast::shutdown, () -> joined.fail(failure))));
+        return joined.future();
+    }
+
+    /** The node that the groups of this process get. */
+    public Node node() {
+        return node;
+    }
+
+    /** Describes the whole cluster. */
+    public ClusterRegistry registry() {
+        return registry;
+    }
+
+    /**
+     * Completes when there is a quorum, the cluster has the data of the last one, and all members have the same number
+     * of partitions. The first member sets that number.
+     */
+    public Future<Void> agree() {
+        int own = node.partitions().count();
+        IMap<String, Long> counters = node.hazelcast().getMap("bourse.counters");
+        return RETRY.call(
+                        node.vertx(),
+                        SplitBrainProtectionException.class::isInstance,
+                        () -> quorum.met()
+                                .compose(met -> resume.get())
+                                .compose(met -> ClusterRetry.call(
+                                        node.vertx(),
+                                        node.vertx().getOrCreateContext(),
+                                        () -> counters.submitToKey("partitions", new FirstValue(own)))))
+                .compose(agreed -> agreed == own
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(new StartFailure("cluster.partitions is " + own + " here and " + agreed
+                                + " in the cluster, start this process with --cluster.partitions=" + agreed)));
+    }
+
+    /** Announces that this process leaves, hands over all partitions, then stops Vert.x and the Hazelcast member. */
+    public Future<Void> leave() {
+        Promise<Void> ended = Promise.promise();
+        node.vertx()
+                .executeBlocking(
+                        () -> {
+                            quorum.leave();
+                            return null;
+                        },
+                        false)
+                .timeout(ANNOUNCE_SECONDS, TimeUnit.SECONDS)
+                .onFailure(failure -> LOG.warn("cannot announce that this process leaves the cluster", failure))
+                .transform(announced -> ownership.leave())
+                .onComplete(left -> end(Optional.of(node.vertx()), node.hazelcast()::shutdown, () -> {
+                    if (left.succeeded()) {
+                        ended.complete();
+                    } else {
+                        ended.fail(left.cause());
+                    }
+                }));
+        return ended.future();
+    }
+
+    /**
+     * Stops Vert.x and the Hazelcast member at once without handing partitions over, for the case that all processes
+     * stop.
+     */
+    public Future<Void> end() {
+        Promise<Void> ended = Promise.promise();
+        ownership.stop();
+        // Vert.x would close the threads of the disk before the verticles store their last checkpoints.
+        ((VertxInternal) node.vertx())
+                .deploymentManager()
+                .undeployAll()
+                .onComplete(stopped -> end(
+                        Optional.of(node.vertx()), node.hazelcast().getLifecycleService()::terminate, ended::complete));
+        return ended.future();
+    }
+
+    private static HazelcastInstance start(
+            ClusterOptions options, ProcessIdentity identity, QuorumCheck quorumCheck, PauseDetector pauseDetector) {
+        try {
+            return Hazelcast.newHazelcastInstance(
+                    HazelcastConfiguration.of(options, identity, quorumCheck, pauseDetector));
+        } catch (HazelcastException | IllegalStateException failure) {
+            Throwable root = failure;
+            while (root.getCause() != null) {
+                root = root.getCause();
+            }
+            throw new StartFailure(
+                    "cannot start the cluster member: " + root.getMessage()
+                            + ", check --cluster.host, --cluster.port and cluster.xml",
+                    failure);
+        }
+    }
+
+    private static VertxOptions vertxOptions(HazelcastInstance hazelcast) {
+        String host = hazelcast.getCluster().getLocalMember().getAddress().getHost();
+        return new VertxOptions()
+                .setEventBusOptions(new EventBusOptions()
+                        .setHost(host)
+                        .setClusterPublicHost(host)
+                        .setConnectTimeout(CONNECT_MILLIS)
+                        .setClusterPingInterval(PING_MILLIS)
+                        .setClusterPingReplyInterval(PING_REPLY_MILLIS));
+    }
+
+    private static Future<Membership> assemble(
+            ClusterOptions options,
+            ProcessIdentity identity,
+            Telemetry telemetry,
+            Quorum quorum,
+            HazelcastInstance hazelcast,
+            Vertx vertx) {
+        BatchMessageCodec.register(vertx.eventBus());
+        // Messages are texts, buffers, JSON and batches. No other class may be created from network data.
+        vertx.eventBus().serializableChecker(name -> false).clusterSerializableChecker(name -> false);
+        HazelcastInstruments instruments = new HazelcastInstruments(vertx, hazelcast);
+        HazelcastOwnership ownership = new HazelcastOwnership(
+                vertx,
+                hazelcast,
+                identity.node(),
+                options.partitions(),
+                options.release(),
+                quorum,
+                telemetry,
+                Clock.SYSTEM);
+        Node node = new Node(
+                identity.name(),
+                vertx,
+                hazelcast,
+                ownership,
+                Logs.of(vertx, hazelcast, options.logs()),
+                instruments,
+                telemetry,
+                Clock.SYSTEM);
+        telemetry.gauge(
+                "cluster.members",
+                "Members that this process sees",
+                () -> hazelcast.getCluster().getMembers().size());
+        telemetry.gauge(
+                "partitions",
+                "Partitions of the instruments",
+                () -> options.partitions().count());
+        telemetry.gauge(
+                "instruments",
+                "Instruments that this process knows",
+                () -> instruments.universe().size());
+        telemetry.health().ready("cluster", quorum::status);
+        ClusterRegistry registry = new ClusterRegistry(node, ownership, quorum, identity.node());
+        return quorum.start(vertx)
+                .compose(started -> instruments.start())
+                .compose(started -> ownership.start())
+                .compose(started -> registry.start())
+                .map(started -> new Membership(
+                        node, ownership, quorum, registry, () -> resume(node, options.logs(), instruments)));
+    }
+
+    private static Future<Void> resume(Node node, LogOptions logs, HazelcastInstruments instruments) {
+        if (!logs.keeps() || logs.folder().isEmpty()) {
+            return Future.succeededFuture();
+        }
+        ColdStart start = new ColdStart(node, logs.folder().get(), logs.folders());
+        return start.load().compose(loaded -> instruments.reload()).compose(known -> start.copyMaps());
+    }
+
+    /** Runs on a separate thread, because Vert.x's threads end here, and Hazelcast blocks while it moves its data. */
+    private static void end(Optional<Vertx> vertx, Runnable shutdown, Runnable then) {
+        Thread.ofPlatform().name("leave").start(() -> {
+            try {
+                vertx.ifPresent(started -> started.exceptionHandler(Membership::failedWhileClosing)
+                        .close()
+                        .toCompletionStage()
+                        .toCompletableFuture()
+                        .join());
+            } catch (CompletionException failure) {
+                LOG.warn("cannot close Vert.x", failure);
+            } finally {
+                shutdown.run();
+                then.run();
+            }
+        });
+    }
+
+    /** Vert.x closes its workers before its event loops. In between, a timer can still start blocking work. */
+    private static void failedWhileClosing(Throwable failure) {
+        if (!(failure instanceof RejectedExecutionException)) {
+            LOG.error("unhandled exception while Vert.x closes", failure);
+        }
+    }
+}

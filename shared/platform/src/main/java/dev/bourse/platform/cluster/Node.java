@@ -1,0 +1,38 @@
+package dev.bourse.platform.cluster;
+
+import com.hazelcast.core.HazelcastInstance;
+import dev.bourse.platform.cluster.ownership.Ownership;
+import dev.bourse.platform.cluster.registry.InstrumentRegistry;
+import dev.bourse.platform.cluster.replay.Logs;
+import dev.bourse.platform.partition.Partitions;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Vertx;
+
+/**
+ * The services that a process provides to its groups.
+ *
+ * @param name the name of the process in logs and in the cluster
+ * @param vertx the Vert.x of the cluster, whose event bus can send batches
+ * @param hazelcast the Hazelcast member
+ * @param ownership the owners of partitions
+ * @param logs the replay logs and checkpoints
+ * @param instruments the instruments of the cluster
+ * @param telemetry metrics and health
+ * @param clock the time of day
+ */
+public record Node(
+        String name,
+        Vertx vertx,
+        HazelcastInstance hazelcast,
+        Ownership ownership,
+        Logs logs,
+        InstrumentRegistry instruments,
+        Telemetry telemetry,
+        Clock clock) {
+
+    /** The partitions of the instruments, the same on all members. */
+    public Partitions partitions() {
+        return ownership.partitions();
+    }
+}

@@ -1,0 +1,28 @@
+package dev.bourse.platform.cluster.member;
+
+/** The names on which all members agree: their attributes, the map of leases and the split-brain protection. */
+public final class ClusterNames {
+    /** Member attribute: the groups of the process, with commas between them. */
+    public static final String GROUPS = "bourse.groups";
+    /**
+     * Member attribute: the unique id of the process, which identifies the owner of a lease. Vert.x uses the same
+     * attribute.
+     */
+    public static final String NODE = "__vertx.nodeId";
+    /** Member attribute: the name of the process. */
+    public static final String NAME = "bourse.name";
+    /** Member attribute: the version of Bourse. */
+    public static final String VERSION = "bourse.version";
+    /** Member attribute: the process id. */
+    public static final String PROCESS = "bourse.process";
+    /** Member attribute: the start time of the process, in milliseconds since 1970. */
+    public static final String STARTED = "bourse.started";
+
+    /** The map of the partitions' leases. */
+    public static final String LEASES = "bourse.leases";
+
+    /** Name of the split-brain protection. */
+    public static final String QUORUM = "bourse-minimum";
+
+    private ClusterNames() {}
+}

@@ -1,0 +1,90 @@
+package dev.bourse.platform.cluster.member;
+
+import com.hazelcast.cluster.MembershipAdapter;
+import com.hazelcast.cluster.MembershipEvent;
+import com.hazelcast.core.HazelcastInstance;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * Runs idempotent calls of the cluster, and repeats unanswered ones after a member dies. Hazelcast would wait for the
+ * backup on the dead member for one to two seconds, and the partition would stall. The first answer counts. Safe for
+ * all threads.
+ */
+public final class IdempotentCalls {
+    /**
+     * Delays of the repetitions. Other members detect the death slightly later, and may still wait for the dead member
+     * until then.
+     */
+    private static final long[] REPEAT_MILLIS = {25, 100, 400};
+
+    private final Vertx vertx;
+    private final Set<Call<?>> unanswered = ConcurrentHashMap.newKeySet();
+
+    IdempotentCalls(Vertx vertx) {
+        this.vertx = vertx;
+    }
+
+    /** Creates an instance that repeats calls when this member detects the death of another one. */
+    public static IdempotentCalls of(Vertx vertx, HazelcastInstance hazelcast) {
+        IdempotentCalls calls = new IdempotentCalls(vertx);
+        hazelcast.getCluster().addMembershipListener(new MembershipAdapter() {
+            @Override
+            public void memberRemoved(MembershipEvent event) {
+                for (long after : REPEAT_MILLIS) {
+                    vertx.setTimer(after, late -> calls.repeatUnanswered());
+                }
+            }
+        });
+        return calls;
+    }
+
+    /** Runs a call. The future completes on the caller's context. */
+    public <T> Future<T> call(Supplier<CompletionStage<T>> call) {
+        Call<T> started = new Call<>(vertx.getOrCreateContext(), call);
+        unanswered.add(started);
+        started.attempt();
+        return started.answer.future().onComplete(answered -> unanswered.remove(started));
+    }
+
+    /** Repeats all calls that have no answer yet. */
+    void repeatUnanswered() {
+        unanswered.forEach(Call::attempt);
+    }
+
+    private final class Call<T> {
+        private final Context context;
+        private final Supplier<CompletionStage<T>> call;
+        private final Promise<T> answer = Promise.promise();
+        private int inProgress;
+
+        private Call(Context context, Supplier<CompletionStage<T>> call) {
+            this.context = context;
+            this.call = call;
+        }
+
+        private void attempt() {
+            synchronized (this) {
+                inProgress++;
+            }
+            ClusterRetry.call(vertx, context, call).onComplete(answer::tryComplete, this::failed);
+        }
+
+        /** Fails the call only after all of its attempts have failed. */
+        private void failed(Throwable failure) {
+            boolean last;
+            synchronized (this) {
+                last = --inProgress == 0;
+            }
+            if (last) {
+                answer.tryFail(failure);
+            }
+        }
+    }
+}

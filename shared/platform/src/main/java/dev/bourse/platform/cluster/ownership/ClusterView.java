@@ -1,0 +1,24 @@
+package dev.bourse.platform.cluster.ownership;
+
+import com.hazelcast.map.IMap;
+import dev.bourse.platform.cluster.member.Members;
+import dev.bourse.platform.cluster.member.Quorum;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+
+/**
+ * The view of the cluster that all groups of this process share.
+ *
+ * @param node id of this process
+ * @param partitions number of partitions of a group
+ * @param releaseTimeout maximum time for a partition to drain before it is handed over
+ */
+record ClusterView(
+        Vertx vertx,
+        String node,
+        int partitions,
+        Duration releaseTimeout,
+        IMap<String, Lease> leases,
+        Members members,
+        Quorum quorum,
+        Failovers failovers) {}

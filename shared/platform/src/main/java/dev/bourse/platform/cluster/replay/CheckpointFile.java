@@ -1,0 +1,41 @@
+package dev.bourse.platform.cluster.replay;
+
+import dev.bourse.platform.file.RecordFile;
+import dev.bourse.platform.log.Checkpoint;
+import dev.bourse.platform.log.Checkpoints;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads and writes the file with the checkpoints of one partition. Methods block. */
+public final class CheckpointFile {
+    private CheckpointFile() {}
+
+    /** The checkpoints in a file, which accept any writer. There are none if the file is new. */
+    public static Checkpoints read(Path path) throws IOException {
+        List<Checkpoint> found = new ArrayList<>();
+        RecordFile.open(path, record -> {
+                    long sequence = record.getLong();
+                    byte[] bytes = new byte[record.remaining()];
+                    record.get(bytes);
+                    found.add(new Checkpoint(sequence, bytes));
+                })
+                .close();
+        return new Checkpoints(0, found);
+    }
+
+    /** Replaces the file in one step. */
+    static void write(Path path, Checkpoints checkpoints) throws IOException {
+        RecordFile.create(
+                        path,
+                        checkpoints.newestFirst().stream()
+                                .map(checkpoint -> ByteBuffer.allocate(Long.BYTES + checkpoint.bytes().length)
+                                        .putLong(checkpoint.sequence())
+                                        .put(checkpoint.bytes())
+                                        .array())
+                                .toList())
+                .close();
+    }
+}

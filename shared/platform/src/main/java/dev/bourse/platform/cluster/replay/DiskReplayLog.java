@@ -1,0 +1,98 @@
+package dev.bourse.platform.cluster.replay;
+
+import dev.bourse.platform.file.PrivateFiles;
+import dev.bourse.platform.log.AppendResult;
+import dev.bourse.platform.log.LogEntry;
+import dev.bourse.platform.log.LogHead;
+import dev.bourse.platform.log.LogMark;
+import dev.bourse.platform.log.LogSlice;
+import dev.bourse.platform.log.Overflow;
+import io.vertx.core.Future;
+import io.vertx.core.WorkerExecutor;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Stores the logs of a stage in a folder, with one file for each partition. For a process without a cluster. */
+final class DiskReplayLog implements ReplayLog {
+    private static final long SLICE_BYTES = 1 << 20;
+    /** Entries that the analysis no longer needs, for the history: some minutes of a partition with few ticks. */
+    private static final long SPARE_BYTES = 1 << 16;
+
+    private final WorkerExecutor disk;
+    private final Path folder;
+    private final long mostBytes;
+    private final Overflow overflow;
+    private final Map<Integer, DiskLog> logs = new ConcurrentHashMap<>();
+
+    private interface Action<T> {
+        T run(DiskLog log) throws IOException;
+    }
+
+    DiskReplayLog(WorkerExecutor disk, Path folder, long mostBytes, Overflow overflow) {
+        this.disk = disk;
+        this.folder = folder;
+        this.mostBytes = mostBytes;
+        this.overflow = overflow;
+    }
+
+    @Override
+    public boolean keeps() {
+        return true;
+    }
+
+    @Override
+    public long mostBytes() {
+        return mostBytes;
+    }
+
+    @Override
+    public Future<LogHead> open(int partition, long epoch) {
+        return call(partition, log -> log.open(epoch))
+                .compose(head -> head.epoch() > epoch
+                        ? Future.failedFuture(new Fenced(partition, epoch, head.epoch()))
+                        : Future.succeededFuture(head));
+    }
+
+    @Override
+    public Future<AppendResult> append(int partition, long epoch, List<LogEntry> entries, Optional<LogMark> mark) {
+        return call(partition, log -> log.append(epoch, entries, mark, mostBytes, overflow));
+    }
+
+    @Override
+    public Future<LogSlice> read(int partition, long after) {
+        return call(partition, log -> log.read(after, SLICE_BYTES));
+    }
+
+    @Override
+    public Future<LogHead> trim(int partition, long sequence) {
+        return call(partition, log -> log.trim(sequence));
+    }
+
+    @Override
+    public Future<LogHead> head(int partition) {
+        return call(partition, DiskLog::head);
+    }
+
+    private <T> Future<T> call(int partition, Action<T> action) {
+        return disk.executeBlocking(() -> action.run(log(partition)), false);
+    }
+
+    private DiskLog log(int partition) throws IOException {
+        DiskLog open = logs.get(partition);
+        if (open != null) {
+            return open;
+        }
+        synchronized (logs) {
+            DiskLog log = logs.get(partition);
+            if (log == null) {
+                log = new DiskLog(PrivateFiles.folder(folder).resolve(partition + ".log"), SPARE_BYTES);
+                logs.put(partition, log);
+            }
+            return log;
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package dev.bourse.platform.cluster.replay;
+
+import dev.bourse.platform.config.Settings;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The options of the replay logs.
+ *
+ * @param keeps whether ticks and checkpoints are stored in the cluster. False without a cluster
+ * @param folder {@code log.folder}: where a process stores ticks, signals, checkpoints and instruments. Empty if it
+ *     begins again at each start
+ * @param folders {@code log.folders}: number of members whose folders a new cluster reads before it works
+ * @param ticksBytes maximum size of a partition's ticks. With a full log, feeds wait, drop ticks or merge them
+ * @param signalsBytes maximum size of a partition's signals. The newest are kept
+ */
+public record LogOptions(boolean keeps, Optional<Path> folder, int folders, long ticksBytes, long signalsBytes) {
+    private static final int MEGABYTE = 1 << 20;
+
+    /** Reads {@code log.*}. */
+    public static LogOptions from(Settings settings, boolean join) {
+        Optional<Path> folder = settings.text("log.folder").map(Path::of);
+        return new LogOptions(
+                join,
+                folder,
+                settings.integer("log.folders", 1, 1, 10_000),
+                (long) settings.integer("log.ticks-megabytes", 4, 1, 1_024) * MEGABYTE,
+                (long) settings.integer("log.signals-megabytes", 1, 1, 1_024) * MEGABYTE);
+    }
+}

@@ -1,0 +1,123 @@
+package dev.bourse.platform.cluster.replay;
+
+import com.hazelcast.core.HazelcastInstance;
+import dev.bourse.platform.cluster.member.IdempotentCalls;
+import dev.bourse.platform.cluster.registry.HazelcastTexts;
+import dev.bourse.platform.cluster.registry.SharedTexts;
+import dev.bourse.platform.log.Overflow;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.nio.file.Path;
+import java.util.function.Function;
+
+/**
+ * The replay logs and checkpoints of the cluster, from which a new owner continues. With a folder, they outlast all
+ * processes. Without a cluster and without a folder, ticks and checkpoints are not stored.
+ */
+public final class Logs {
+    private static final String TICKS = "ticks";
+    private static final String SIGNALS = "signals";
+
+    private static final int DISK_THREADS = 2;
+
+    private final ReplayLog ticks;
+    private final ReplayLog signals;
+    private final Function<String, CheckpointStore> checkpoints;
+    private final SharedTexts news;
+    private final SharedTexts chat;
+
+    private Logs(ReplayLog ticks, ReplayLog signals, Function<String, CheckpointStore> checkpoints) {
+        this(ticks, signals, checkpoints, SharedTexts.NONE, SharedTexts.NONE);
+    }
+
+    private Logs(
+            ReplayLog ticks,
+            ReplayLog signals,
+            Function<String, CheckpointStore> checkpoints,
+            SharedTexts news,
+            SharedTexts chat) {
+        this.news = news;
+        this.chat = chat;
+        this.ticks = ticks;
+        this.signals = signals;
+        this.checkpoints = checkpoints;
+    }
+
+    /** The logs of this member, kept where the options say. */
+    public static Logs of(Vertx vertx, HazelcastInstance hazelcast, LogOptions options) {
+        Logs logs = ofPartitions(vertx, hazelcast, options);
+        return new Logs(
+                logs.ticks,
+                logs.signals,
+                logs.checkpoints,
+                new HazelcastTexts(vertx, hazelcast.getMap("bourse.news")),
+                new HazelcastTexts(vertx, hazelcast.getMap("bourse.chat")));
+    }
+
+    private static Logs ofPartitions(Vertx vertx, HazelcastInstance hazelcast, LogOptions options) {
+        if (options.folder().isPresent() && !options.keeps()) {
+            return onDisk(vertx, options, options.folder().get());
+        }
+        IdempotentCalls calls = IdempotentCalls.of(vertx, hazelcast);
+        HazelcastReplayLog signals =
+                new HazelcastReplayLog(calls, hazelcast, SIGNALS, options.signalsBytes(), Overflow.DROP_OLDEST);
+        if (!options.keeps()) {
+            return new Logs(new NoReplayLog(), signals, group -> new NoCheckpointStore());
+        }
+        HazelcastReplayLog ticks =
+                new HazelcastReplayLog(calls, hazelcast, TICKS, options.ticksBytes(), Overflow.REFUSE);
+        Function<String, CheckpointStore> checkpoints =
+                group -> new HazelcastCheckpointStore(vertx, calls, hazelcast, group);
+        if (options.folder().isEmpty()) {
+            return new Logs(ticks, signals, checkpoints);
+        }
+        WorkerExecutor disk = vertx.createSharedWorkerExecutor("log", DISK_THREADS);
+        Function<String, DiskCopies> copies =
+                map -> new DiskCopies(options.folder().get().resolve(map));
+        return new Logs(
+                new CopiedReplayLog(ticks, disk, copies.apply(HazelcastReplayLog.MAPS + TICKS)),
+                new CopiedReplayLog(signals, disk, copies.apply(HazelcastReplayLog.MAPS + SIGNALS)),
+                group -> new CopiedCheckpointStore(
+                        checkpoints.apply(group), disk, copies.apply(HazelcastCheckpointStore.MAPS + group)));
+    }
+
+    private static Logs onDisk(Vertx vertx, LogOptions options, Path folder) {
+        WorkerExecutor disk = vertx.createSharedWorkerExecutor("log", DISK_THREADS);
+        return new Logs(
+                new DiskReplayLog(disk, folder.resolve(TICKS), options.ticksBytes(), Overflow.REFUSE),
+                new DiskReplayLog(disk, folder.resolve(SIGNALS), options.signalsBytes(), Overflow.DROP_OLDEST),
+                group -> new DiskCheckpointStore(disk, folder.resolve(group)));
+    }
+
+    /** Stores nothing, for benchmarks and tests. */
+    public static Logs none() {
+        return new Logs(new NoReplayLog(), new NoReplayLog(), group -> new NoCheckpointStore());
+    }
+
+    /**
+     * The log of ticks. It keeps batches until the states that include them are saved. A full log rejects new batches.
+     */
+    public ReplayLog ticks() {
+        return ticks;
+    }
+
+    /** The log of the newest signals. */
+    public ReplayLog signals() {
+        return signals;
+    }
+
+    /** The news items. */
+    public SharedTexts news() {
+        return news;
+    }
+
+    /** The users and rooms of the chat. */
+    public SharedTexts chat() {
+        return chat;
+    }
+
+    /** The checkpoints of a group. */
+    public CheckpointStore checkpoints(String group) {
+        return checkpoints.apply(group);
+    }
+}

@@ -1,0 +1,28 @@
+package dev.bourse.platform.config;
+
+/** Thrown if a process cannot start. Its message is one line for the user, with the cause and a fix. */
+public final class StartFailure extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    public StartFailure(String message) {
+        super(message);
+    }
+
+    public StartFailure(String message, Throwable cause) {
+        super(message, cause);
+    }
+
+    /** The failure of a server that cannot listen, usually because its port is taken. */
+    public static StartFailure cannotListen(String setting, String host, int port, Throwable cause) {
+        if (!String.valueOf(cause.getMessage()).contains("in use")) {
+            return new StartFailure(
+                    "cannot listen on port " + port + " of " + host + ": " + cause.getMessage() + ", check " + setting
+                            + " and its host, also in './bourse config get'",
+                    cause);
+        }
+        return new StartFailure(
+                "port " + port + " on " + host + " is taken, end what listens there or choose another with --" + setting
+                        + "=PORT",
+                cause);
+    }
+}

@@ -1,0 +1,219 @@
+package dev.bourse.platform.config.store;
+
+import dev.bourse.platform.config.LiveSettings;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.SettingsReview;
+import dev.bourse.platform.redis.RedisAddress;
+import dev.bourse.platform.redis.RedisLink;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.json.JsonObject;
+import io.vertx.redis.client.Command;
+import io.vertx.redis.client.RedisConnection;
+import io.vertx.redis.client.Request;
+import io.vertx.redis.client.Response;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The shared configuration in a process. It reads the configuration for the start, applies each change to the running
+ * process, and reviews proposed changes. It has its own Vert.x, because the settings are read before the process has
+ * another one. Safe for all threads.
+ */
+public final class ProcessConfiguration {
+    private static final Logger LOG = LoggerFactory.getLogger(ProcessConfiguration.class);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    /**
+     * The start waits for Redis for 40 turns of 50 ms. On a busy machine each turn takes longer, and the answer too.
+     */
+    private static final long TURN_MILLIS = 50;
+
+    private static final int TURNS = 40;
+
+    private final Vertx vertx;
+    /** All changes are applied here, one after the other. */
+    private final Context context;
+
+    private final RedisAddress address;
+    private final ConfigurationCopy copy;
+    private final RedisLink redis;
+    private final CompletableFuture<Configuration> start = new CompletableFuture<>();
+    private volatile Configuration newest = Configuration.EMPTY;
+    private volatile Configuration applied = Configuration.EMPTY;
+    private volatile Consumer<Configuration> follower = configuration -> {};
+    private volatile Optional<RedisLink> messages = Optional.empty();
+    private volatile String source;
+
+    private ProcessConfiguration(RedisAddress address, Path copy) {
+        this.vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(1));
+        this.context = vertx.getOrCreateContext();
+        this.address = address;
+        this.copy = new ConfigurationCopy(copy);
+        this.source = "Redis at " + address;
+        // Each new connection reads the configuration, because changes may have been missed before.
+        this.redis = RedisLink.open(
+                vertx,
+                address,
+                TIMEOUT,
+                connection -> ConfigurationStore.read(connection::send).onSuccess(this::received));
+        await(TURNS);
+    }
+
+    private void await(int turns) {
+        if (turns == 0) {
+            context.executeBlocking(() -> {
+                useCopy();
+                return true;
+            });
+        } else if (!start.isDone()) {
+            vertx.setTimer(TURN_MILLIS, next -> await(turns - 1));
+        }
+    }
+
+    /** Connects to Redis. Do not call it on an event loop. */
+    public static ProcessConfiguration open(RedisAddress address, Path copy) {
+        return new ProcessConfiguration(address, copy);
+    }
+
+    /** The configuration for the start. It is the last copy if Redis does not answer within two seconds. */
+    public CompletableFuture<Configuration> start() {
+        return start;
+    }
+
+    /** Where the configuration for the start comes from, for the log. */
+    public String source() {
+        return source;
+    }
+
+    /** The version that the running process uses. */
+    public long version() {
+        return applied.version();
+    }
+
+    /**
+     * Applies all further changes to the running process.
+     *
+     * @param process the name of the process in reviews
+     * @param check reads all settings of the process, as at its start
+     */
+    public void follow(LiveSettings live, String process, Consumer<Settings> check) {
+        follower = configuration -> apply(configuration, live, check);
+        context.executeBlocking(() -> {
+            follower.accept(newest);
+            return true;
+        });
+        messages = Optional.of(RedisLink.open(vertx, address, TIMEOUT, connection -> {
+            connection.handler(message -> onMessage(message, live, process, check));
+            return subscribe(connection).onSuccess(subscribed -> refresh());
+        }));
+    }
+
+    /** Closes the connections. */
+    public Future<Void> close() {
+        // A promise of its own, because a future of a closed event loop never completes.
+        return Future.future(closed -> messages.map(RedisLink::close)
+                .orElse(Future.succeededFuture())
+                .eventually(redis::close)
+                .onComplete(disconnected -> vertx.close().onComplete(closed)));
+    }
+
+    private static Future<?> subscribe(RedisConnection connection) {
+        return connection.send(
+                Request.cmd(Command.SUBSCRIBE).arg(ConfigurationStore.CHANGES).arg(Reviews.CHANNEL));
+    }
+
+    private void onMessage(Response message, LiveSettings live, String process, Consumer<Settings> check) {
+        if (message.size() != 3 || !message.get(0).toString().equals("message")) {
+            return;
+        }
+        if (message.get(1).toString().equals(ConfigurationStore.CHANGES)) {
+            refresh();
+        } else {
+            JsonObject request = new JsonObject(message.get(2).toString());
+            context.executeBlocking(() -> live.review(Reviews.configuration(request), Reviews.changed(request), check))
+                    .compose(review -> redis.batch(Reviews.answer(request, process, review)))
+                    .onFailure(failed -> LOG.warn("cannot answer a review of the configuration", failed));
+        }
+    }
+
+    /** If it fails, the connection is replaced, and the new one reads the configuration. */
+    private void refresh() {
+        new ConfigurationStore(redis).read().onSuccess(this::received);
+    }
+
+    private void received(Configuration configuration) {
+        context.executeBlocking(() -> {
+            if (!configuration.equals(newest) || !start.isDone()) {
+                newest = configuration;
+                copy.write(configuration);
+            }
+            if (!start.isDone()) {
+                applied = configuration;
+                start.complete(configuration);
+            }
+            follower.accept(configuration);
+            return true;
+        });
+    }
+
+    private void useCopy() {
+        if (!start.isDone()) {
+            Configuration last = copy.read().orElse(Configuration.EMPTY);
+            source = last.version() > 0
+                    ? copy.file() + ", because Redis at " + address + " does not answer"
+                    : "local settings only, because Redis at " + address + " does not answer and there is no copy in "
+                            + copy.file();
+            newest = last;
+            applied = last;
+            start.complete(last);
+        }
+    }
+
+    private void apply(Configuration next, LiveSettings live, Consumer<Settings> check) {
+        Configuration before = applied;
+        Set<String> changed = changed(before.values(), next.values());
+        if (changed.isEmpty()) {
+            applied = next;
+            return;
+        }
+        SettingsReview review = live.review(next.values(), changed, check);
+        List<String> faults = review.faults().isEmpty() ? live.apply(next.values()) : review.faults();
+        if (!faults.isEmpty()) {
+            LOG.error(
+                    "version {} of the configuration is not valid here, keeping version {}: {}",
+                    next.version(),
+                    before.version(),
+                    String.join("; ", faults));
+            return;
+        }
+        applied = next;
+        Set<String> later = new TreeSet<>(review.known());
+        later.removeAll(review.live());
+        later.removeAll(review.overridden().keySet());
+        LOG.info(
+                "using version {} of the configuration, changed: {}{}",
+                next.version(),
+                new TreeSet<>(review.live()),
+                later.isEmpty() ? "" : ", takes effect at the next start: " + later);
+    }
+
+    static Set<String> changed(Map<String, String> before, Map<String, String> after) {
+        Set<String> keys = new HashSet<>(before.keySet());
+        keys.addAll(after.keySet());
+        keys.removeIf(key -> Objects.equals(before.get(key), after.get(key)));
+        return keys;
+    }
+}

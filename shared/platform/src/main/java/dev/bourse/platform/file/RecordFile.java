@@ -1,0 +1,135 @@
+package dev.bourse.platform.file;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.zip.CRC32C;
+
+/**
+ * A file of records that is only appended to or replaced as a whole. Each record has its length and a checksum, so an
+ * incomplete end is found and removed. Methods block. Used by one thread at a time.
+ */
+public final class RecordFile implements Closeable {
+    /** Ending of the file that {@link #replace} writes first. */
+    public static final String PART = ".part";
+
+    private static final int HEADER = 2 * Integer.BYTES;
+
+    private final Path path;
+    private FileChannel channel;
+    private long bytes;
+
+    private RecordFile(Path path, FileChannel channel, long bytes) {
+        this.path = path;
+        this.channel = channel;
+        this.bytes = bytes;
+    }
+
+    /** Opens or creates a file, and passes its complete records to the reader in their order. */
+    public static RecordFile open(Path path, Consumer<ByteBuffer> reader) throws IOException {
+        FileChannel channel =
+                PrivateFiles.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        try {
+            ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(channel.size()));
+            int read = 0;
+            while (all.hasRemaining() && read >= 0) {
+                read = channel.read(all);
+            }
+            all.flip();
+            while (hasRecord(all)) {
+                int length = all.getInt();
+                reader.accept(all.slice(all.position() + Integer.BYTES, length));
+                all.position(all.position() + Integer.BYTES + length);
+            }
+            channel.truncate(all.position());
+            channel.position(all.position());
+            return new RecordFile(path, channel, all.position());
+        } catch (IOException | RuntimeException failure) {
+            channel.close();
+            throw failure;
+        }
+    }
+
+    /** Size of the file. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Appends a record. After a failure, the file is as before. */
+    public void append(byte[] written) throws IOException {
+        try {
+            write(channel, written);
+        } catch (IOException failure) {
+            channel.truncate(bytes);
+            channel.position(bytes);
+            throw failure;
+        }
+        bytes = channel.position();
+    }
+
+    /** Replaces all records in one step. After a failure, the file is as before. */
+    public void replace(List<byte[]> records) throws IOException {
+        RecordFile next = create(path, records);
+        channel.close();
+        channel = next.channel;
+        bytes = next.bytes;
+    }
+
+    /** Creates a file with all its records in one step, in place of an existing one. */
+    public static RecordFile create(Path path, List<byte[]> records) throws IOException {
+        Path part = path.resolveSibling(path.getFileName() + PART);
+        FileChannel next = PrivateFiles.open(
+                part, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+        try {
+            for (byte[] each : records) {
+                write(next, each);
+            }
+            Files.move(part, path, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException failure) {
+            next.close();
+            throw failure;
+        }
+        return new RecordFile(path, next, next.position());
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+
+    private static boolean hasRecord(ByteBuffer in) {
+        if (in.remaining() < HEADER) {
+            return false;
+        }
+        int length = in.getInt(in.position());
+        return length >= 0
+                && length <= in.remaining() - HEADER
+                && in.getInt(in.position() + Integer.BYTES) == checksum(in.slice(in.position() + HEADER, length));
+    }
+
+    private static void write(FileChannel out, byte[] written) throws IOException {
+        ByteBuffer buffer = ByteBuffer.allocate(HEADER + written.length)
+                .putInt(written.length)
+                .putInt(checksum(ByteBuffer.wrap(written)))
+                .put(written)
+                .flip();
+        while (buffer.hasRemaining()) {
+            out.write(buffer);
+        }
+    }
+
+    /** The checksum starts with a constant, so that an area of zeros is no record. */
+    private static int checksum(ByteBuffer written) {
+        CRC32C crc = new CRC32C();
+        crc.update(0xB0);
+        crc.update(written);
+        return (int) crc.getValue();
+    }
+}

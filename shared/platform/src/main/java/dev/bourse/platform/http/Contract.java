@@ -1,0 +1,238 @@
+package dev.bourse.platform.http;
+
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+
+/**
+ * The contract of an API, an {@code openapi.yaml}. It checks the requests of HTTP and WebSocket clients. It rejects
+ * parameters and fields that are unknown, missing, null or not allowed, and a body that the operation does not take. A
+ * misspelt filter therefore never widens a request. Thread-safe.
+ */
+public final class Contract {
+    private static final String ALL = "/api/openapi.yaml";
+    private static final String JSON = "application/json";
+
+    /** The groups of a process share it, because YAML is slow to read. */
+    private static @Nullable JsonObject parsed;
+
+    private final JsonObject document;
+    private final Map<String, Operation> operations = new LinkedHashMap<>();
+    private final Map<String, Schema> messages = new LinkedHashMap<>();
+
+    /**
+     * An operation of the contract.
+     *
+     * @param id its {@code operationId}
+     * @param method the HTTP method
+     * @param path with the names of parameters in braces
+     * @param parameters schemas of the path and query parameters, by name
+     * @param required names of the required parameters
+     * @param body schema of the body, null if the operation takes none
+     * @param bodyRequired whether the operation needs a body
+     */
+    record Operation(
+            String id,
+            String method,
+            String path,
+            Map<String, Schema> parameters,
+            Set<String> required,
+            @Nullable Schema body,
+            boolean bodyRequired) {}
+
+    /** Reads the operations, and the messages of WebSocket clients under {@code x-messages}. */
+    public Contract(JsonObject document) {
+        this.document = document;
+        JsonObject paths = document.getJsonObject("paths");
+        for (String path : paths.fieldNames()) {
+            JsonObject methods = paths.getJsonObject(path);
+            for (String method : methods.fieldNames()) {
+                Operation operation = operation(method, path, methods.getJsonObject(method));
+                operations.put(operation.id(), operation);
+            }
+        }
+        JsonObject clientMessages = document.getJsonObject("x-messages", new JsonObject());
+        clientMessages
+                .fieldNames()
+                .forEach(type -> messages.put(type, Schema.of(document, clientMessages.getJsonObject(type))));
+    }
+
+    /**
+     * Reads the contract of a group. Fails if the file is missing or invalid.
+     *
+     * @param group the group that answers the calls, such as {@code gateway}
+     */
+    public static Future<Contract> read(Vertx vertx, String group) {
+        return readAll(vertx).map(all -> of(all, group));
+    }
+
+    /** Reads the contract of all groups as JSON. Callers must not change it. */
+    public static Future<JsonObject> readAll(Vertx vertx) {
+        return vertx.executeBlocking(Contract::parse, false);
+    }
+
+    private static synchronized JsonObject parse() throws IOException {
+        if (parsed == null) {
+            try (InputStream in = Contract.class.getResourceAsStream(ALL)) {
+                if (in == null) {
+                    throw new IOException(ALL + " is missing from the class path");
+                }
+                Map<String, Object> fields = new Yaml(new SafeConstructor(new LoaderOptions())).load(in);
+                parsed = new JsonObject(new JsonObject(fields).encode());
+            }
+        }
+        return parsed;
+    }
+
+    /** The part of the contract whose calls and messages a group answers. */
+    public static Contract of(JsonObject all, String group) {
+        JsonObject part = all.copy();
+        JsonObject paths = part.getJsonObject("paths");
+        for (String path : List.copyOf(paths.fieldNames())) {
+            JsonObject item = paths.getJsonObject(path);
+            item.remove("servers");
+            if (!group.equals(Objects.requireNonNullElse(item.remove("x-group"), "gateway"))) {
+                paths.remove(path);
+            }
+        }
+        JsonObject messages = part.getJsonObject("x-messages", new JsonObject());
+        return new Contract(part.put("x-messages", messages.getJsonObject(group, new JsonObject())));
+    }
+
+    /** The whole contract as JSON. */
+    public JsonObject document() {
+        return document;
+    }
+
+    /** The ids of all operations. */
+    public Set<String> ids() {
+        return operations.keySet();
+    }
+
+    Collection<Operation> operations() {
+        return operations.values();
+    }
+
+    /**
+     * Checks a request against the contract.
+     *
+     * @param id id of the operation
+     * @param parameters path and query parameters, as text or as JSON values
+     * @param body fields of the body, null if there is none
+     * @throws Problem that names the field at fault, its value and what is allowed
+     */
+    public void check(
+            String id, Map<String, @Nullable Object> parameters, @Nullable Map<String, @Nullable Object> body) {
+        Operation operation = operations.get(id);
+        if (operation == null) {
+            throw new IllegalStateException("the contract has no operation " + id);
+        }
+        checkParameters(operation, parameters);
+        Schema schema = operation.body();
+        if (schema == null) {
+            if (body != null) {
+                throw Problem.of(ErrorCode.UNEXPECTED_BODY, id + " takes no body");
+            }
+        } else if (body != null) {
+            throwIfPresent(schema.fault("", body));
+        } else if (operation.bodyRequired()) {
+            throw Problem.of(ErrorCode.MISSING_BODY, id + " needs a body");
+        }
+    }
+
+    /** Checks a WebSocket client's message and returns its type. Fails like {@link #check}. */
+    public String checkMessage(Map<String, @Nullable Object> message) {
+        Object type = message.get("type");
+        Schema schema = type == null ? null : messages.get(type.toString());
+        if (type == null || schema == null) {
+            throw Schema.invalid("type", type == null ? "missing" : Schema.brief(type), "one of " + messages.keySet());
+        }
+        throwIfPresent(schema.fault("", message));
+        return type.toString();
+    }
+
+    private static void checkParameters(Operation operation, Map<String, @Nullable Object> parameters) {
+        String known = String.join(", ", operation.parameters().keySet());
+        for (String name : parameters.keySet()) {
+            if (!operation.parameters().containsKey(name)) {
+                String shown = Schema.brief(name);
+                throw Problem.of(
+                                ErrorCode.UNKNOWN_PARAMETER,
+                                "%s has no parameter %s, allowed are [%s]".formatted(operation.id(), shown, known))
+                        .field(shown)
+                        .allowed(known);
+            }
+        }
+        for (String name : operation.required()) {
+            if (!parameters.containsKey(name)) {
+                throw Problem.of(ErrorCode.MISSING_PARAMETER, operation.id() + " needs the parameter " + name)
+                        .field(name)
+                        .allowed(known);
+            }
+        }
+        parameters.forEach((name, value) -> {
+            Schema schema = operation.parameters().get(name);
+            throwIfPresent(schema == null ? null : schema.parameterFault(name, value));
+        });
+    }
+
+    private static void throwIfPresent(@Nullable Problem fault) {
+        if (fault != null) {
+            throw fault;
+        }
+    }
+
+    private Operation operation(String method, String path, JsonObject described) {
+        Map<String, Schema> parameters = new LinkedHashMap<>();
+        Set<String> required = new LinkedHashSet<>();
+        JsonArray listed = described.getJsonArray("parameters", new JsonArray());
+        for (int i = 0; i < listed.size(); i++) {
+            JsonObject parameter = resolved(listed.getJsonObject(i));
+            String name = parameter.getString("name");
+            parameters.put(name, Schema.of(document, parameter.getJsonObject("schema")));
+            if (parameter.getBoolean("required", false)) {
+                required.add(name);
+            }
+        }
+        JsonObject body = described.getJsonObject("requestBody");
+        Schema schema = body == null
+                ? null
+                : Schema.of(
+                        document,
+                        body.getJsonObject("content").getJsonObject(JSON).getJsonObject("schema"));
+        return new Operation(
+                described.getString("operationId"),
+                method.toUpperCase(Locale.ROOT),
+                path,
+                parameters,
+                required,
+                schema,
+                body != null && body.getBoolean("required", false));
+    }
+
+    private JsonObject resolved(JsonObject parameter) {
+        String reference = parameter.getString("$ref", "");
+        return reference.isEmpty()
+                ? parameter
+                : document.getJsonObject("components")
+                        .getJsonObject("parameters")
+                        .getJsonObject(reference.substring(reference.lastIndexOf('/') + 1));
+    }
+}

@@ -1,0 +1,86 @@
+package dev.bourse.platform.http;
+
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BatchCodec;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.market.message.StateColumns;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.message.StateJson;
+import dev.bourse.market.message.StateLayout;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes the document {@code SignalExplanation} of the API. */
+public final class ExplanationDocument {
+    private static final BatchHeader NO_HEADER = new BatchHeader(0, 0, 0, 0, 0, 0);
+    private static final int HEADER_BYTES = BatchCodec.encode(new SignalBatch(NO_HEADER, List.of())).length;
+
+    private final Signal published;
+    private final JsonArray states = new JsonArray();
+
+    /** Starts the explanation of a signal, without states. */
+    public ExplanationDocument(Signal published) {
+        this.published = published;
+    }
+
+    /** Adds a state that the engine has seen. The first one is that of the signal's instrument. */
+    public void addState(Instrument instrument, StateLayout layout, long[] record) {
+        states.add(
+                new JsonObject(StateJson.of(instrument, new StateColumns(layout).list(), record, (name, value) -> {})));
+    }
+
+    /** The document if the states are no longer kept. */
+    public JsonObject tooOld() {
+        return json("too-old");
+    }
+
+    /** The document if the version of the engine no longer runs. */
+    public JsonObject engineChanged() {
+        return json("engine-changed");
+    }
+
+    /** The document with the result of the second evaluation, which is empty if the engine gave no class. */
+    public JsonObject comparedWith(Optional<Signal> recomputed) {
+        boolean isEqual = recomputed.isPresent() && Arrays.equals(bytes(published), bytes(recomputed.get()));
+        JsonObject json = json(isEqual ? "equal" : "different");
+        recomputed.ifPresent(signal -> json.put("recomputed", result(signal)));
+        return json;
+    }
+
+    private JsonObject json(String verdict) {
+        return JsonObject.of("verdict", verdict, "published", result(published), "states", states);
+    }
+
+    private static JsonObject result(Signal signal) {
+        JsonArray inputs = new JsonArray();
+        for (Signal.Input input : signal.inputs()) {
+            JsonObject json = JsonObject.of("name", input.name());
+            if (input.value() != StateField.ABSENT) {
+                json.put(
+                        "value",
+                        BigDecimal.valueOf(input.value(), input.decimals()).toPlainString());
+            }
+            inputs.add(json);
+        }
+        return JsonObject.of(
+                "signal",
+                SignalDocument.of(signal),
+                "inputs",
+                inputs,
+                "bytes",
+                HexFormat.of().formatHex(bytes(signal)));
+    }
+
+    /** The row of the signal in a batch. */
+    private static byte[] bytes(Signal signal) {
+        byte[] batch = BatchCodec.encode(new SignalBatch(NO_HEADER, List.of(signal)));
+        return Arrays.copyOfRange(batch, HEADER_BYTES, batch.length);
+    }
+}

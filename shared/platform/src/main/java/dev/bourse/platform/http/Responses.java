@@ -1,0 +1,113 @@
+package dev.bourse.platform.http;
+
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the responses of all APIs: JSON documents, comma-separated values, and RFC 9457 problem details for errors.
+ */
+public final class Responses {
+    private static final Logger LOG = LoggerFactory.getLogger(Responses.class);
+
+    private Responses() {}
+
+    /** Sends a reply. */
+    public static void send(RoutingContext context, Reply reply) {
+        if (reply.status() == 204) {
+            context.response().setStatusCode(204).end();
+        } else {
+            String type = reply.csv().isPresent() ? "text/csv; charset=utf-8" : "application/json";
+            end(
+                    context,
+                    reply.status(),
+                    type,
+                    reply.csv().map(Buffer::buffer).orElseGet(() -> reply.body().toBuffer()));
+        }
+    }
+
+    /** Sends the problem details of a failed request. This is the failure handler of every router. */
+    public static void fail(RoutingContext context) {
+        fail(context, problem(context.failure(), context.statusCode()));
+    }
+
+    /** Sends the problem details of a failure. */
+    public static void fail(RoutingContext context, Throwable failure) {
+        Problem problem = problem(failure, 0);
+        HttpServerResponse response = context.response();
+        if (response.ended() || response.closed()) {
+            return;
+        }
+        if (problem.retryAfterSeconds() > 0) {
+            response.putHeader(HttpHeaders.RETRY_AFTER, String.valueOf(problem.retryAfterSeconds()));
+        }
+        if (problem.code().status() == 401) {
+            response.putHeader("WWW-Authenticate", "Bearer realm=\"bourse\"");
+        }
+        // HTTP/2 has no header Upgrade.
+        if (problem.code().status() == 426 && context.request().version() == HttpVersion.HTTP_1_1) {
+            response.putHeader(HttpHeaders.UPGRADE, "websocket");
+        }
+        end(
+                context,
+                problem.code().status(),
+                "application/problem+json",
+                document(problem).toBuffer());
+    }
+
+    /** The problem details as JSON, for HTTP and WebSocket clients. */
+    public static JsonObject document(Problem problem) {
+        int status = problem.code().status();
+        JsonObject body = new JsonObject()
+                .put("type", "about:blank")
+                .put("title", HttpResponseStatus.valueOf(status).reasonPhrase())
+                .put("status", status)
+                .put("code", problem.code().word())
+                .put("detail", problem.detail());
+        if (problem.field() != null) {
+            body.put("field", problem.field());
+        }
+        return problem.allowed() == null ? body : body.put("allowed", problem.allowed());
+    }
+
+    /**
+     * Converts a failure to the error that the client gets. An unexpected failure is logged, and becomes
+     * {@code internal}.
+     *
+     * @param status the status that Vert.x has set, 0 if there is none
+     */
+    public static Problem problem(@Nullable Throwable failure, int status) {
+        if (failure instanceof Problem problem) {
+            return problem;
+        }
+        if (status >= 400 && status < 500) {
+            return Problem.of(
+                    switch (status) {
+                        case 404 -> ErrorCode.UNKNOWN_PATH;
+                        case 405 -> ErrorCode.METHOD_NOT_ALLOWED;
+                        case 413 -> ErrorCode.BODY_TOO_LARGE;
+                        default -> ErrorCode.MALFORMED_REQUEST;
+                    });
+        }
+        LOG.error("request failed unexpectedly", failure);
+        return Problem.of(ErrorCode.INTERNAL);
+    }
+
+    private static void end(RoutingContext context, int status, String type, Buffer body) {
+        context.response()
+                .setStatusCode(status)
+                .putHeader(HttpHeaders.CONTENT_TYPE, type)
+                .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
+                .putHeader("X-Content-Type-Options", "nosniff")
+                .end(body);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.bourse.platform.http.limit;
+
+/** A token bucket that is full at first. The caller gives the time. Not thread-safe. */
+public final class TokenBucket {
+    private static final double NANOS = 1e9;
+
+    private final double perSecond;
+    private final double burst;
+    private double tokens;
+    private long atNanos;
+
+    /**
+     * @param perSecond tokens added per second, above 0
+     * @param burst capacity in tokens, 1 or more
+     */
+    public TokenBucket(double perSecond, double burst, long nowNanos) {
+        this.perSecond = perSecond;
+        this.burst = burst;
+        tokens = burst;
+        atNanos = nowNanos;
+    }
+
+    /** Takes more tokens for an expensive request that was admitted. Later requests wait until a debt is paid. */
+    public void charge(long extra) {
+        tokens -= extra;
+    }
+
+    /** Takes a token and returns 0. If there is none, returns the nanoseconds until the next one. */
+    public long take(long nowNanos) {
+        long passed = Math.max(0, nowNanos - atNanos);
+        tokens = Math.min(burst, tokens + passed * perSecond / NANOS);
+        atNanos = Math.max(atNanos, nowNanos);
+        if (tokens >= 1) {
+            tokens -= 1;
+            return 0;
+        }
+        return (long) Math.ceil((1 - tokens) / perSecond * NANOS);
+    }
+}

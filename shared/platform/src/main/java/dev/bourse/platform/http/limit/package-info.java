@@ -1,0 +1,8 @@
+/**
+ * Limits for clients: token buckets by key and address, address rules, and connection counts. Addresses and times flow
+ * in. A decision or a time to wait flows out.
+ */
+@NullMarked
+package dev.bourse.platform.http.limit;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,226 @@
+package dev.bourse.platform.http.problem;
+
+import java.util.Locale;
+
+/**
+ * The error codes of all APIs, REST and WebSocket, with HTTP status and meaning. The table in
+ * {@code docs/reference/protocol/errors.md} is generated from them.
+ */
+public enum ErrorCode {
+    // The request does not match the contract.
+    INVALID_PARAMETER(400, "A parameter has a value that is not allowed"),
+    MISSING_PARAMETER(400, "A required parameter is missing"),
+    UNKNOWN_PARAMETER(400, "The call has no such parameter, or the parameter is given twice"),
+    INVALID_FIELD(400, "A field of the body or message has a value that is not allowed"),
+    MISSING_FIELD(400, "A required field is missing"),
+    UNKNOWN_FIELD(400, "The body or message has no such field"),
+    MALFORMED_BODY(400, "The body or message is not a JSON object"),
+    MISSING_BODY(400, "The call needs a body"),
+    UNEXPECTED_BODY(400, "The call takes no body"),
+    MALFORMED_REQUEST(400, "The request cannot be read, for example because of a wrong escape in its path"),
+    UNKNOWN_PATH(404, "The path does not exist"),
+    UNKNOWN_OPERATION(404, "The call does not exist"),
+    METHOD_NOT_ALLOWED(405, "The path does not support the method. The header Allow lists the supported methods"),
+    BODY_TOO_LARGE(413, "The body is longer than allowed"),
+    UNSUPPORTED_MEDIA_TYPE(415, "The Content-Type of a body is not application/json"),
+    WRONG_HOST(421, "The server does not serve the host name in the header Host"),
+    UPGRADE_REQUIRED(426, "The path accepts only WebSocket connections"),
+
+    // The client may not make the call.
+    NOT_AUTHENTICATED(401, "The call needs an access token or a signed request"),
+    INVALID_TOKEN(401, "The access token is invalid or expired, or its session has ended"),
+    INVALID_SIGNATURE(401, "The signature does not match the request, or the request is too old or repeated"),
+    INVALID_REFRESH_TOKEN(401, "The refresh token is invalid or expired, or was used before"),
+    WRONG_PASSWORD(401, "The user does not exist, or the password is wrong"),
+    NOT_ALLOWED(403, "The client's role may not make the call"),
+    SCOPE_MISSING(403, "The API key does not have the scope that the call needs"),
+    ADDRESS_NOT_ALLOWED(403, "The API key may not be used from this address"),
+    NOT_ENTITLED(403, "The depth needs an entitlement key or an access token"),
+    USER_DISABLED(403, "An operator has disabled the user"),
+    REGISTRATION_CLOSED(403, "Only an operator can create users"),
+    NOT_KILLABLE(403, "The process was started without the setting node.killable"),
+    DEMO_CLOSED(403, "Demo accounts need gateway.demo=true and a client on the same machine"),
+    FOREIGN_ORIGIN(403, "Pages of this origin may not use the server"),
+
+    // Limits.
+    TOO_MANY_REQUESTS(429, "The client sends too many requests. The header Retry-After has the seconds to wait"),
+    TOO_MANY_ATTEMPTS(429, "Too many passwords were tried. The header Retry-After has the seconds to wait"),
+    TOO_MANY_CONNECTIONS(503, "The server has reached its maximum number of WebSocket connections"),
+    TOO_MANY_SUBSCRIPTIONS(400, "The connection has reached its maximum number of subscriptions"),
+    TOO_MANY_PREFERENCES(409, "A user can have 64 preferences with 1 MiB in all, or 32 KiB until verified"),
+    TOO_MANY_KEYS(409, "The user has the maximum number of API keys. Revoke one first"),
+    TOO_MANY_USERS(503, "The gateway has reached its maximum number of users"),
+
+    // Users and accounts.
+    UNKNOWN_USER(404, "The user does not exist"),
+    UNKNOWN_KEY(404, "The API key does not exist"),
+    UNKNOWN_BREACH(404, "No running process keeps this breach"),
+    USER_EXISTS(409, "The name is taken"),
+    LAST_OPERATOR(409, "The last operator cannot be disabled"),
+    CONFLICT(409, "Another request changed the data first. Read the data again, then retry"),
+    NO_ACCOUNT(409, "The user has no account yet"),
+    UNKNOWN_ACCOUNT(404, "The account does not exist"),
+    UNKNOWN_DOCUMENT(404, "The account has no such document, or its file was not sent"),
+    ACCOUNT_EXISTS(409, "The user has an account, or the account number was used before"),
+    ACCOUNT_ID_OUT_OF_RANGE(400, "Account numbers are 1 to 4,194,303"),
+    ACCOUNT_CLOSED(422, "The account is closed"),
+    ACCOUNT_NOT_VERIFIED(422, "The account is not verified"),
+    ACCOUNT_KILLED(422, "The account's kill switch is engaged"),
+    ACCOUNT_NOT_EMPTY(422, "The account has balances. Only an empty account can be closed"),
+    ACCOUNT_HAS_ORDERS(422, "The account has open orders. Cancel them first"),
+    ACCOUNT_HAS_TRANSFERS(422, "The account has deposits or withdrawals that are not paid or refused yet"),
+    INSUFFICIENT_FUNDS(422, "The account's available money does not cover the order with its fee, or the withdrawal"),
+    INSUFFICIENT_SHARES(422, "The account's available shares do not cover the order"),
+    INVALID_AMOUNT(400, "An amount must be above 0"),
+    AMOUNT_OVERFLOW(422, "The asset's total over all accounts would be too large"),
+    INVALID_REFERENCE(400, "A transfer's reference has 1 to 36 printable ASCII characters"),
+    UNKNOWN_ROOM(404, "The chat has no such room, or the user is not a member"),
+    CHAT_LIMIT(409, "The chat has the maximum number of rooms, or the room that of members"),
+    DUPLICATE_NEWS_ID(409, "The vendor used the id for another news item"),
+    DUPLICATE_REFERENCE(409, "The account used the reference for another transfer or allocation"),
+    TRANSFER_REPEATED(409, "The same transfer was made before, or is in this state already"),
+    UNKNOWN_TRANSFER(404, "The transfer does not exist, or is too old to be changed"),
+    INVALID_TRANSFER_STATE(409, "The state of the transfer does not allow the change"),
+    MAX_OPEN_TRANSFERS(422, "The account has 100 open transfers and give-ups"),
+    FIRM_RIGHT_MISSING(403, "The call needs another role in the firm"),
+    UNKNOWN_FIRM(404, "The firm does not exist"),
+    ACCOUNT_IS_FIRM(422, "The number belongs to a firm, and one of its accounts is needed"),
+    INVALID_NAME(422, "A name is 1 to 36 printable ASCII characters"),
+    FIRM_KILLED(422, "The firm's kill switch is engaged"),
+    FIRM_MAX_ACCOUNTS(422, "The firm has reached its maximum number of accounts"),
+    FIRM_MAX_ORDER_QUANTITY(422, "The quantity of the order exceeds the firm's limit"),
+    FIRM_MAX_ORDER_VALUE(422, "The value of the order exceeds the firm's limit"),
+    FIRM_MAX_OPEN_ORDERS(422, "The firm has reached its maximum number of open orders"),
+    FIRM_ORDER_RATE(429, "The firm sends too many orders in one second"),
+    FIRM_MAX_POSITION(422, "The position of all accounts of the firm would exceed its limit"),
+    FIRM_MAX_DAY_VOLUME(422, "The day's volume of all accounts of the firm would exceed its limit"),
+    EXCEEDS_UNALLOCATED(422, "The account is no block account, or has less left to allocate"),
+    INVALID_RECEIVER(422, "Trades go to another account of the firm, or to another firm that picks its account"),
+    ALLOCATION_REPEATED(409, "The same allocation was made before, or has this result already"),
+    UNKNOWN_ALLOCATION(404, "The allocation does not exist, or is no longer stored"),
+    ALLOCATION_ENDED(409, "The give-up is no longer pending"),
+
+    CHECK_NOT_PENDING(409, "The identity check was answered before, or a later one has replaced it"),
+
+    // Assets, instruments and the trading day.
+    UNKNOWN_ASSET(404, "The asset does not exist"),
+    ASSET_EXISTS(409, "The asset exists already"),
+    ASSET_ID_OUT_OF_RANGE(400, "Asset numbers are 1 to 65,535"),
+    INVALID_DECIMALS(400, "Decimals are 0 to 18"),
+    UNKNOWN_INSTRUMENT(404, "No instrument has this symbol"),
+    INSTRUMENT_EXISTS(409, "The symbol is taken"),
+    INSTRUMENT_ID_OUT_OF_RANGE(400, "Instrument numbers are 1 to 65,535"),
+    INSTRUMENT_DELISTED(422, "The instrument is delisted"),
+    NO_DECIMAL_PRICES(422, "The instrument's prices are not decimal numbers"),
+    INVALID_SYMBOL(400, "A symbol has 1 to 16 printable ASCII characters without spaces"),
+    INVALID_INSTRUMENT(400, "An instrument has two different assets, and a tick and a lot above 0"),
+    INVALID_FEE(400, "Fees are 0 to 10,000 basis points"),
+    INVALID_LIMIT(400, "A limit is -1 for nothing, 0 for no limit, or a positive number"),
+    INVALID_BAND(400, "A price band is 0 (none) to 10,000 basis points, with a reference price above 0"),
+    INVALID_PHASE(422, "The instrument cannot enter this phase from its current phase"),
+    INVALID_MARKET(422, "The market does not exist or has no calendar"),
+    MARKET_HALTED(422, "The whole market is halted. PUT /v1/market resumes it"),
+    CALENDAR_IN_USE(422, "The market has this calendar already"),
+    TRANSITION_NOT_LATER(422, "A transition must be later than all planned transitions of its market"),
+    SCHEDULE_FULL(422, "The market has reached its maximum number of planned transitions"),
+    DATE_NOT_SCHEDULED(422, "The date is over, or more than a month ahead. Later dates belong in the calendar"),
+    INVALID_OVERRIDE(422, "The market is in this phase already, or would not close before the day ends"),
+
+    // Orders.
+    UNKNOWN_ORDER(404, "The account has no such order"),
+    ORDER_ENDED(409, "The parent order has ended and cannot be changed"),
+    MASS_CANCELLED(409, "A mass cancel, the dead man's switch or a kill switch ended the parent order"),
+    TOO_MANY_PARENT_ORDERS(409, "The account has the maximum number of open parent orders"),
+    INVALID_PRICE(400, "A limit price must be above 0. Orders without a limit have no price"),
+    INVALID_QUANTITY(400, "A quantity is above 0 and at most 2^40 lots"),
+    INVALID_STOP_PRICE(400, "A stop price is above 0 for stop orders, and absent for others"),
+    INVALID_DISPLAY_QUANTITY(400, "A displayed quantity is at most the quantity, and only for orders that can rest"),
+    INVALID_MINIMUM_QUANTITY(
+            400,
+            "A minimum quantity is at most the quantity,"
+                    + " and not for stop orders, budget orders or market orders with amount"),
+    INVALID_TIME_IN_FORCE(400, "The order type does not allow the time in force"),
+    INVALID_EXPIRE_TIME(400, "An expire time is in the future. A gtd order needs one, and an ioc order can have one"),
+    INVALID_POST_ONLY(400, "Only limit orders that can rest can be post-only"),
+    INVALID_FUNDS(400, "Only budget orders and market buys have funds"),
+    INVALID_ORDER_AMOUNT(
+            400,
+            "An amount replaces the quantity and must pay for at least one lot. A market order with"
+                    + " an amount cannot be fill-or-kill"),
+    INVALID_OCO(
+            400,
+            "A one-cancels-other order must be able to rest and cannot be an iceberg. Its stop price"
+                    + " must be below its price and the last price for a sell, and above them for a buy"),
+    INVALID_STOP_LIMIT_PRICE(
+            400, "The limit of a stop leg must be inside the collar. A one-cancels-other buy needs it"),
+    INVALID_TRAIL(
+            400,
+            "Only stop orders can trail, either by a distance of 1 or more ticks or by 1 to 5,000" + " basis points"),
+    INVALID_BRACKET(
+            400,
+            "Only a buy that is not one-cancels-other can have a bracket. The take-profit price must"
+                    + " be above its price, and the stop-loss price below"),
+    INVALID_TIMEOUT(400, "A timeout is at most one day"),
+    MAX_CANCEL_TIMERS(422, "The account has 64 connections that cancel on disconnect"),
+    CONNECTION_EXPIRED(422, "The cancel timer of the connection has expired"),
+    INVALID_CLIENT_ORDER_ID(400, "A client order id has 1 to 36 printable ASCII characters"),
+    DUPLICATE_CLIENT_ORDER_ID(409, "The account used the client order id for another order"),
+    NOTHING_TO_REPLACE(400, "None of price, quantity and stopPrice is given"),
+    VALUE_OVERFLOW(422, "Price times quantity is too large"),
+    PHASE_REFUSES_ORDERS(422, "The instrument is halted or closed"),
+    PHASE_REFUSES_ORDER_TYPE(422, "Outside continuous trading, only orders with a limit that can rest are accepted"),
+    WOULD_TRADE(422, "The post-only order would trade at once"),
+    CANNOT_FILL(422, "The order cannot be filled completely at once"),
+    BELOW_MINIMUM_QUANTITY(422, "Less than the minimum quantity can trade at once"),
+    MAX_ORDER_QUANTITY(422, "The quantity is above the limit for one order"),
+    MAX_ORDER_VALUE(422, "The value is above the limit for one order"),
+    MAX_POSITION(422, "Holdings and open buys would exceed the limit"),
+    MAX_OPEN_ORDERS(422, "The account has reached its maximum number of open orders"),
+    MAX_DAY_VOLUME(422, "The day's volume in the instrument would exceed the limit"),
+    PRICE_COLLAR(422, "The price is too far from the market"),
+    ORDER_RATE(429, "The account sends too many orders in one second"),
+    CAPACITY(503, "The exchange has reached its maximum number of open orders"),
+
+    // History.
+    NO_LONGER_KEPT(410, "Data for the requested time or sequence is no longer stored"),
+    UNKNOWN_SIGNAL(404, "The analysis does not have the signal, and the history did not find it"),
+    SEQUENCE_AHEAD(400, "The exchange has not reached the sequence yet"),
+    QUERY_TOO_EXPENSIVE(422, "The query exceeds the limits of time or memory. Select fewer days or symbols"),
+
+    // The server cannot answer.
+    INTERNAL(500, "The request failed because of an error in the server. The server's log has the cause"),
+    OVERLOADED(503, "The server has too many requests in progress. Nothing was executed, retry the request"),
+    PARTLY_ACCEPTED(503, "The feed had room only for the first lines. Send the others again"),
+    UNAVAILABLE(503, "Another service that the answer needs does not respond. Retry the request"),
+    NOT_CONFIGURED(503, "The address of the service that serves this path is not configured"),
+    OUTPUTS_ENDED(503, "The service can no longer follow the exchange. An operator must restart it"),
+    SESSIONS_UNKNOWN(503, "The service cannot reach the gateway, so access tokens cannot be checked"),
+    EXCHANGE_UNAVAILABLE(503, "The exchange does not accept commands. Nothing was executed, retry the request"),
+    MODEL_BEHIND(503, "The gateway has not applied all outputs of the exchange yet. Retry the request"),
+    DATABASE_UNAVAILABLE(503, "The database does not answer, so nothing was changed. Retry the request"),
+    AUDIT_UNAVAILABLE(503, "The call cannot be recorded in the audit log, so it was not executed"),
+    UNKNOWN_OUTCOME(504, "The exchange did not answer in time, and the command may have been executed");
+
+    private final int status;
+    private final String meaning;
+
+    ErrorCode(int status, String meaning) {
+        this.status = status;
+        this.meaning = meaning;
+    }
+
+    /** The HTTP status. */
+    public int status() {
+        return status;
+    }
+
+    /** A sentence that explains the error. */
+    public String meaning() {
+        return meaning;
+    }
+
+    /** The code on the wire, such as {@code unknown-path}. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

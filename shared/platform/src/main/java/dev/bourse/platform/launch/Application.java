@@ -1,0 +1,233 @@
+package dev.bourse.platform.launch;
+
+import dev.bourse.platform.config.Setting;
+import dev.bourse.platform.config.SettingSources;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.config.store.ConfigurationOptions;
+import dev.bourse.platform.config.store.ProcessConfiguration;
+import dev.bourse.platform.telemetry.LogLevels;
+import dev.bourse.platform.telemetry.Logging;
+import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a process. It reads the settings, starts the groups, and stops them in order after SIGINT or SIGTERM. If the
+ * process cannot start, it prints each fault as one line to standard error and exits with code 1.
+ */
+public final class Application {
+    /**
+     * Maximum time to stop. It is longer than the release timeout of partitions and shorter than the grace period of
+     * Kubernetes.
+     */
+    private static final long STOP_SECONDS = 15;
+    /** Maximum time to stop if all processes stop, so that no partition is handed over. */
+    private static final long END_SECONDS = 4;
+    /** Time to wait for the supervisor's message that all processes stop. */
+    private static final long SUPERVISOR_MILLIS = 300;
+
+    private final Group[] groups;
+    private final PrintStream out;
+    private final PrintStream err;
+
+    Application(PrintStream out, PrintStream err, Group... groups) {
+        this.groups = groups;
+        this.out = out;
+        this.err = err;
+    }
+
+    /** Runs groups in this process until it is stopped. Call it first in {@code main}. */
+    public static void main(String[] arguments, Group... groups) {
+        // Hazelcast's futures run in the common pool. With a parallelism of 1, that pool starts a new thread for each
+        // task.
+        System.setProperty("java.util.concurrent.ForkJoinPool.common.parallelism", "2");
+        System.setProperty("vertx.logger-delegate-factory-class-name", "io.vertx.core.logging.SLF4JLogDelegateFactory");
+        System.setProperty("hazelcast.logging.type", "slf4j");
+        int code = new Application(System.out, System.err, groups).run(arguments, System.getenv());
+        if (code >= 0) {
+            System.exit(code);
+        }
+    }
+
+    /** The faults in the settings of a process with these groups, one sentence each. */
+    public static List<String> faults(List<String> arguments, Map<String, String> environment, Group... groups) {
+        return settings(arguments, environment, groups).faults();
+    }
+
+    /** The settings of a process with these groups, after all options were read and checked. */
+    public static Settings settings(List<String> arguments, Map<String, String> environment, Group... groups) {
+        return checked(SettingSources.read(arguments, environment), groups);
+    }
+
+    private static Settings checked(SettingSources sources, Group... groups) {
+        Settings settings = Settings.of(sources);
+        check(settings, groups);
+        return settings;
+    }
+
+    /** Reads all settings of a process with these groups, and adds their faults to the settings. */
+    public static void check(Settings settings, Group... groups) {
+        ProcessOptions.from(settings, groups);
+        for (Group group : groups) {
+            group.check(settings);
+        }
+    }
+
+    /** Returns the exit code, or -1 if the process has started. */
+    int run(String[] arguments, Map<String, String> environment) {
+        List<String> given = Arrays.asList(arguments);
+        if (given.contains("--help") || given.contains("-h")) {
+            out.println(
+                    "Set these as --key=value, as BOURSE_KEY=value in the environment, in a file (--config FILE), or"
+                            + " for all processes with './bourse config set'.");
+            settings(List.of(), environment, groups).declared().forEach(this::explain);
+            return 0;
+        }
+        SettingSources sources = SettingSources.read(given, environment);
+        Optional<ProcessConfiguration> configuration;
+        try {
+            configuration = configuration(Settings.of(sources));
+        } catch (StartFailure failure) {
+            err.println("bourse: " + failure.getMessage());
+            return 1;
+        }
+        Settings settings = checked(
+                configuration
+                        .map(shared -> sources.withShared(shared.start().join().values()))
+                        .orElse(sources),
+                groups);
+        List<String> faults = settings.faults();
+        if (!faults.isEmpty()) {
+            faults.forEach(fault -> err.println("bourse: " + fault));
+            configuration.ifPresent(ProcessConfiguration::close);
+            return 1;
+        }
+        return start(ProcessOptions.from(settings, groups), settings, configuration);
+    }
+
+    /** Connects to the shared configuration, if the settings name a Redis server or a group starts one. */
+    private Optional<ProcessConfiguration> configuration(Settings settings) {
+        for (Group group : groups) {
+            group.prepare(settings);
+        }
+        ConfigurationOptions options = ConfigurationOptions.from(settings);
+        // The settings of the log are not known yet.
+        options.redis().ifPresent(redis -> Logging.muteConnections());
+        return options.redis().map(redis -> ProcessConfiguration.open(redis, options.copy()));
+    }
+
+    private void explain(Setting setting) {
+        out.println();
+        out.println("--" + setting.key() + "=" + setting.fallback());
+        if (!setting.meaning().isEmpty()) {
+            out.println("    " + setting.meaning());
+        }
+        out.println("    allowed: " + setting.allowed());
+    }
+
+    private int start(ProcessOptions options, Settings settings, Optional<ProcessConfiguration> configuration) {
+        try {
+            Logging.configure(options.logging());
+        } catch (StartFailure unwritable) {
+            err.println("bourse: " + unwritable.getMessage());
+            return 1;
+        }
+        Logger log = LoggerFactory.getLogger(Application.class);
+        log.info(
+                "settings:{}",
+                settings.effective().stream().map(line -> "\n  " + line).collect(Collectors.joining()));
+        configuration.ifPresent(shared -> log.info("configuration: {}", shared.source()));
+        RunningProcess process = new RunningProcess(options, settings, groups);
+        Optional<Supervision> supervision = options.supervised() ? Optional.of(supervise()) : Optional.empty();
+        try {
+            process.start().toCompletionStage().toCompletableFuture().get();
+        } catch (InterruptedException | ExecutionException | RuntimeException failure) {
+            err.println("bourse: " + userMessage(failure, log));
+            stop(process, false, log);
+            return 1;
+        }
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(
+                        () -> stop(
+                                process, supervision.map(Application::allStop).orElse(false), log),
+                        "stop"));
+        settings.follow(LogLevels::from, Logging::set);
+        configuration.ifPresent(shared -> {
+            shared.follow(settings.live(), process.name(), next -> check(next, groups));
+            process.measure(shared);
+        });
+        long millis = ManagementFactory.getRuntimeMXBean().getUptime();
+        String management = process.managementAddress().orElse("-");
+        log.info("up after {} ms, management at http://{}", millis, management);
+        if (!options.logging().console()) {
+            out.println("Bourse is up after " + millis + " ms. Press Ctrl-C to end it.");
+        }
+        for (Group group : groups) {
+            group.announcement().ifPresent(out::println);
+        }
+        if (!options.logging().console()) {
+            options.logging()
+                    .file()
+                    .ifPresent(file -> out.println("Settings, ports and logs are in " + file.toAbsolutePath()));
+        }
+        return -1;
+    }
+
+    /** The message for the user. Only unexpected failures are logged with a stack trace. */
+    private static String userMessage(Throwable failure, Logger log) {
+        Throwable cause = failure;
+        while ((cause instanceof ExecutionException || cause instanceof CompletionException)
+                && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        if (cause instanceof StartFailure) {
+            return String.valueOf(cause.getMessage());
+        }
+        log.error("cannot start the process", cause);
+        return "cannot start: " + String.valueOf(cause).lines().findFirst().orElse("") + ", the log has the details";
+    }
+
+    /** Stops this process if the supervisor requests it or has ended. */
+    private static Supervision supervise() {
+        return Supervision.of(System.in, () -> System.exit(0));
+    }
+
+    /** Whether all processes stop. A signal alone does not show that, because a terminal sends it to each process. */
+    private static boolean allStop(Supervision supervision) {
+        try {
+            supervision.ended().get(SUPERVISOR_MILLIS, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException onlyThisOne) {
+            return false;
+        } catch (InterruptedException | ExecutionException unknown) {
+            return true;
+        }
+    }
+
+    private static void stop(RunningProcess process, boolean all, Logger log) {
+        long seconds = all ? END_SECONDS : STOP_SECONDS;
+        try {
+            (all ? process.end() : process.stop())
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .get(seconds, TimeUnit.SECONDS);
+            log.info("ended");
+        } catch (TimeoutException late) {
+            log.warn("the process did not stop completely within {} s", seconds);
+        } catch (InterruptedException | ExecutionException failure) {
+            log.warn("the process stopped with a failure", failure);
+        }
+        Logging.stop();
+    }
+}

@@ -1,0 +1,28 @@
+package dev.bourse.platform.log;
+
+/**
+ * Handles a log that was lost with all of its copies. The next writer finds an empty log, but checkpoints of its
+ * readers prove that it was written. Running readers may have read beyond their checkpoints. They would drop new
+ * batches with the same sequences as duplicates. So the writer skips all sequences that the log can have contained.
+ */
+public final class LostLog {
+    /** Minimum size of an entry in the log. */
+    private static final long LEAST_BYTES = 64;
+
+    private LostLog() {}
+
+    /** Whether a log is lost. {@code known} is the newest batch in a checkpoint of a reader, or 0. */
+    public static boolean isGone(LogHead head, long known) {
+        return head.last() == 0 && known > 0;
+    }
+
+    /**
+     * The sequence after which the writer of a lost log continues.
+     *
+     * @param known the newest batch in a checkpoint of a reader
+     * @param mostBytes maximum size of the log
+     */
+    public static long beginAfter(long known, long mostBytes) {
+        return known + mostBytes / LEAST_BYTES;
+    }
+}

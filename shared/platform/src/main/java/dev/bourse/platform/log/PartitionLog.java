@@ -1,0 +1,203 @@
+package dev.bourse.platform.log;
+
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The newest part of a partition's stream. It has one writer at a time. After a new owner has opened the log, it
+ * rejects all earlier owners. If all copies of a log are lost, the writer continues with an empty one. An append may be
+ * repeated if its answer was lost. Used by one thread at a time.
+ */
+public final class PartitionLog {
+    /** The only version that {@link #toBytes} writes and {@link #of} reads. */
+    public static final byte VERSION = 1;
+
+    private final ArrayDeque<LogEntry> entries = new ArrayDeque<>();
+    private long epoch;
+    private long last;
+    private long bytes;
+    private LogMark mark = LogMark.NONE;
+    private byte[] note = new byte[0];
+    private long trimmed;
+    private long spareBytes;
+
+    /**
+     * Starts a writer's epoch. From now on, earlier writers are rejected. If the epoch is lower than that of the log,
+     * nothing changes, so compare it with {@link LogHead#epoch} of {@link #head}.
+     */
+    public void open(long ofEpoch) {
+        epoch = Math.max(epoch, ofEpoch);
+    }
+
+    /**
+     * Keeps entries after {@link #trim} as long as the log is not larger than this, for readers that it does not wait
+     * for. The default is 0.
+     */
+    public void keepTrimmed(long most) {
+        spareBytes = most;
+    }
+
+    /** Accepts any writer again. After a restart of all processes, the epochs begin again at 1. */
+    public void forgetEpochs() {
+        epoch = 0;
+    }
+
+    /**
+     * Appends the entries after {@link LogHead#last} and skips earlier ones. It stops at the first entry that cannot be
+     * appended.
+     *
+     * @param mostBytes maximum size of all entries. An empty log accepts one entry of any size
+     */
+    public AppendResult append(long ofEpoch, List<LogEntry> added, long mostBytes, Overflow overflow) {
+        if (ofEpoch < epoch) {
+            return answer(AppendResult.Outcome.FENCED);
+        }
+        if (ofEpoch > epoch || last == 0) {
+            restart(ofEpoch, added);
+        }
+        for (LogEntry entry : added) {
+            if (entry.sequence() > last + 1) {
+                return answer(AppendResult.Outcome.OUT_OF_ORDER);
+            }
+            if (entry.sequence() == last + 1) {
+                if (!makeRoom(entry.bytes(), mostBytes, overflow)) {
+                    return answer(AppendResult.Outcome.FULL);
+                }
+                entries.add(entry);
+                last = entry.sequence();
+                bytes += entry.bytes();
+                note = entry.note();
+            }
+        }
+        return answer(AppendResult.Outcome.APPENDED);
+    }
+
+    /**
+     * Continues at the writer's sequence if the log was never written or was lost with all of its copies. Readers
+     * detect missing entries by the first sequence in the log.
+     */
+    private void restart(long ofEpoch, List<LogEntry> added) {
+        epoch = ofEpoch;
+        if (!added.isEmpty() && added.getFirst().sequence() > last + 1) {
+            entries.clear();
+            bytes = 0;
+            last = added.getFirst().sequence() - 1;
+        }
+    }
+
+    /** Stores a newer mark of the present writer, if the log has reached its sequence. */
+    public void mark(long ofEpoch, LogMark newer) {
+        if (ofEpoch == epoch && newer.sequence() >= mark.sequence() && newer.sequence() <= last) {
+            mark = newer;
+        }
+    }
+
+    /** Drops the entries up to {@code sequence}, because no reader needs them. Entries after the mark stay. */
+    public void trim(long sequence) {
+        trimmed = Math.max(trimmed, Math.min(sequence, mark.sequence()));
+        dropTrimmed(spareBytes);
+    }
+
+    private void dropTrimmed(long most) {
+        while (bytes > most && !entries.isEmpty() && entries.element().sequence() <= trimmed) {
+            bytes -= entries.remove().bytes();
+        }
+    }
+
+    /** The entries after {@code after}, up to {@code mostBytes} but at least one. */
+    public LogSlice read(long after, long mostBytes) {
+        List<LogEntry> slice = new ArrayList<>();
+        long taken = 0;
+        for (LogEntry entry : entries) {
+            if (entry.sequence() > after) {
+                taken += entry.bytes();
+                if (taken > mostBytes && !slice.isEmpty()) {
+                    break;
+                }
+                slice.add(entry);
+            }
+        }
+        return new LogSlice(first(), last, slice);
+    }
+
+    /** The position and the size of this log. */
+    public LogHead head() {
+        return new LogHead(epoch, first(), last, bytes, mark, note);
+    }
+
+    private long first() {
+        return last + 1 - entries.size();
+    }
+
+    private boolean makeRoom(int needed, long mostBytes, Overflow overflow) {
+        dropTrimmed(Math.max(0, mostBytes - needed));
+        while (overflow == Overflow.DROP_OLDEST && bytes + needed > mostBytes && !entries.isEmpty()) {
+            bytes -= entries.remove().bytes();
+        }
+        return bytes + needed <= mostBytes || entries.isEmpty();
+    }
+
+    private AppendResult answer(AppendResult.Outcome outcome) {
+        return new AppendResult(outcome, last, bytes);
+    }
+
+    /** The whole log, to move it to another process. */
+    public byte[] toBytes() {
+        int size = 1 + 3 * Long.BYTES + 3 * Integer.BYTES + mark.bytes().length + note.length;
+        for (LogEntry entry : entries) {
+            size += 2 * Integer.BYTES + entry.batch().length + entry.note().length;
+        }
+        ByteBuffer out = ByteBuffer.allocate(size);
+        out.put(VERSION).putLong(epoch).putLong(last).putLong(mark.sequence());
+        put(out, mark.bytes());
+        put(out, note);
+        out.putInt(entries.size());
+        entries.forEach(entry -> {
+            put(out, entry.batch());
+            put(out, entry.note());
+        });
+        return out.array();
+    }
+
+    /**
+     * Reads the result of {@link #toBytes}.
+     *
+     * @throws IllegalArgumentException if the bytes have another version or are damaged
+     */
+    public static PartitionLog of(byte[] written) {
+        ByteBuffer in = ByteBuffer.wrap(written);
+        try {
+            byte version = in.get();
+            if (version != VERSION) {
+                throw new IllegalArgumentException("log version " + version + " is not known, known is " + VERSION);
+            }
+            PartitionLog log = new PartitionLog();
+            log.epoch = in.getLong();
+            log.last = in.getLong();
+            log.mark = new LogMark(in.getLong(), get(in));
+            log.note = get(in);
+            int count = in.getInt();
+            for (int i = 0; i < count; i++) {
+                LogEntry entry = new LogEntry(log.last - count + 1 + i, get(in), get(in));
+                log.entries.add(entry);
+                log.bytes += entry.bytes();
+            }
+            return log;
+        } catch (BufferUnderflowException | NegativeArraySizeException truncated) {
+            throw new IllegalArgumentException("a log of " + written.length + " bytes is cut short", truncated);
+        }
+    }
+
+    private static void put(ByteBuffer out, byte[] value) {
+        out.putInt(value.length).put(value);
+    }
+
+    private static byte[] get(ByteBuffer in) {
+        byte[] value = new byte[in.getInt()];
+        in.get(value);
+        return value;
+    }
+}

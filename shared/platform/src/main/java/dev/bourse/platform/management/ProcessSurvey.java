@@ -1,0 +1,115 @@
+package dev.bourse.platform.management;
+
+import dev.bourse.platform.redis.RedisAddress;
+import dev.bourse.platform.redis.RedisLink;
+import dev.bourse.platform.survey.Question;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Asks all processes a question and collects their answers. Without Redis, it asks its own process. Runs on the context
+ * that created it.
+ */
+public final class ProcessSurvey {
+    /** Longer than a member waits for a silent member of the cluster. */
+    private static final long TIMEOUT_MILLIS = 3_000;
+
+    private final String client = UUID.randomUUID().toString();
+    private final Context context;
+    private final Optional<EventBus> ownProcess;
+    private final Optional<RedisLink> questions;
+    private final Optional<RedisLink> answers;
+    private final Map<Long, Round> rounds = new HashMap<>();
+    private long asked;
+
+    /** The answers to one question. They can arrive before Redis has said how many to expect. */
+    private static final class Round {
+        private final List<JsonObject> received = new ArrayList<>();
+        private final Promise<List<JsonObject>> done = Promise.promise();
+        private int expected = Integer.MAX_VALUE;
+
+        void add(JsonObject answer) {
+            received.add(answer);
+            expect(expected);
+        }
+
+        void expect(int count) {
+            expected = count;
+            if (received.size() >= expected) {
+                done.tryComplete(List.copyOf(received));
+            }
+        }
+    }
+
+    /** @param ownProcess the event bus of this process's {@link SurveyResponder} */
+    public ProcessSurvey(Vertx vertx, Optional<RedisAddress> redis, Optional<EventBus> ownProcess) {
+        this.context = vertx.getOrCreateContext();
+        this.ownProcess = ownProcess;
+        questions = redis.map(address ->
+                RedisLink.open(vertx, address, SurveyMessage.REDIS_TIMEOUT, opened -> Future.succeededFuture()));
+        answers = redis.map(
+                address -> SurveyMessage.subscribe(vertx, address, SurveyMessage.ANSWERS + client, this::received));
+    }
+
+    /** Whether questions reach other processes. */
+    private boolean isConnected() {
+        return questions.filter(RedisLink::isConnected).isPresent()
+                && answers.filter(RedisLink::isConnected).isPresent();
+    }
+
+    /** Returns the answers that arrive within three seconds. */
+    public <T> Future<List<T>> ask(Question question, Class<T> answer) {
+        long number = ++asked;
+        return context.executeBlocking(
+                        () -> new SurveyMessage(
+                                client, number, question.getClass().getSimpleName(), JsonObject.mapFrom(question)),
+                        false)
+                .compose(this::collect)
+                .compose(all -> context.executeBlocking(
+                        () -> all.stream().map(json -> json.mapTo(answer)).toList(), false));
+    }
+
+    private Future<List<JsonObject>> collect(SurveyMessage question) {
+        Round round = new Round();
+        rounds.put(question.number(), round);
+        long timer = context.owner().setTimer(TIMEOUT_MILLIS, due -> round.expect(0));
+        if (isConnected()) {
+            question.publish(questions.orElseThrow(), SurveyMessage.QUESTIONS)
+                    .onComplete(round::expect, failure -> askOwnProcess(question, round));
+        } else {
+            askOwnProcess(question, round);
+        }
+        return round.done.future().andThen(ended -> {
+            context.owner().cancelTimer(timer);
+            rounds.remove(question.number());
+        });
+    }
+
+    private void askOwnProcess(SurveyMessage question, Round round) {
+        ownProcess.ifPresentOrElse(
+                bus -> bus.<JsonObject>request(
+                                SurveyResponder.LOCAL, question.json(), new DeliveryOptions().setLocalOnly(true))
+                        .onComplete(answer -> context.runOnContext(back -> {
+                            if (answer.succeeded() && round.received.isEmpty()) {
+                                round.add(answer.result().body());
+                            }
+                            round.expect(0);
+                        })),
+                () -> round.expect(0));
+    }
+
+    private void received(SurveyMessage answer) {
+        Optional.ofNullable(rounds.get(answer.number())).ifPresent(round -> round.add(answer.body()));
+    }
+}

@@ -1,0 +1,5 @@
+/** The time of day, from the system or from a test. */
+@NullMarked
+package dev.bourse.platform.time;
+
+import org.jspecify.annotations.NullMarked;

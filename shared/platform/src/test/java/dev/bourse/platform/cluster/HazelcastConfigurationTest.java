@@ -1,0 +1,156 @@
+package dev.bourse.platform.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.hazelcast.config.Config;
+import com.hazelcast.config.MapConfig;
+import com.hazelcast.config.PartitionGroupConfig.MemberGroupType;
+import com.hazelcast.splitbrainprotection.SplitBrainProtectionOn;
+import dev.bourse.platform.cluster.member.ClusterNames;
+import dev.bourse.platform.cluster.member.PauseDetector;
+import dev.bourse.platform.cluster.member.ProcessIdentity;
+import dev.bourse.platform.cluster.member.QuorumCheck;
+import dev.bourse.platform.cluster.ownership.HighestMergePolicy;
+import dev.bourse.platform.config.Settings;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Combines the settings with {@code cluster.xml}. */
+class HazelcastConfigurationTest {
+    private static final List<String> MAPS = List.of(
+            "bourse.leases",
+            "bourse.counters",
+            "bourse.participants",
+            "bourse.instruments",
+            "bourse.log.ticks",
+            "bourse.checkpoints.state");
+
+    @Test
+    void withAMinimumFewerMembersCannotChangeBoursesMaps() {
+        Config config = config(Map.of("cluster.minimum", "3"));
+
+        for (String map : MAPS) {
+            String protection = config.findMapConfig(map).getSplitBrainProtectionName();
+            assertThat(config.getSplitBrainProtectionConfig(protection))
+                    .as(map)
+                    .satisfies(found -> assertThat(found.isEnabled()).isTrue())
+                    .satisfies(
+                            found -> assertThat(found.getMinimumClusterSize()).isEqualTo(3))
+                    .satisfies(found -> assertThat(found.getProtectOn()).isEqualTo(SplitBrainProtectionOn.WRITE));
+        }
+        assertThat(config.findMapConfig("__vertx.nodeInfo").getSplitBrainProtectionName())
+                .isNull();
+    }
+
+    @Test
+    void withoutAMinimumEveryMemberCanChangeThem() {
+        for (String map : MAPS) {
+            assertThat(config(Map.of()).findMapConfig(map).getSplitBrainProtectionName())
+                    .as(map)
+                    .isNull();
+        }
+        assertThat(config(Map.of("cluster.minimum", "3", "cluster.join", "false"))
+                        .findMapConfig("bourse.leases")
+                        .getSplitBrainProtectionName())
+                .as("a process without a cluster needs no quorum")
+                .isNull();
+    }
+
+    @Test
+    void everyMapHasTheConfiguredBackupsAtTheConfiguredDistance() {
+        Config config = config(Map.of("cluster.backups", "2", "cluster.backup-apart", "host"));
+
+        assertThat(config.getMapConfigs().values())
+                .extracting(MapConfig::getTotalBackupCount)
+                .containsOnly(2);
+        assertThat(config.getMapConfigs().values())
+                .filteredOn(map -> map.getBackupCount() == 0)
+                .extracting(MapConfig::getName)
+                .containsOnly("bourse.leases");
+        assertThat(config.getMultiMapConfig("__vertx.subs").getAsyncBackupCount())
+                .isEqualTo(2);
+        assertThat(config.getPartitionGroupConfig().isEnabled()).isTrue();
+        assertThat(config.getPartitionGroupConfig().getGroupType()).isEqualTo(MemberGroupType.HOST_AWARE);
+        assertThat(config(Map.of()).getPartitionGroupConfig().isEnabled()).isFalse();
+    }
+
+    @Test
+    void afterASplitTheLogsOfTheSmallerHalfAreDroppedAndTheHighestLeasesStay() {
+        Config config = config(Map.of());
+
+        assertThat(config.findMapConfig("bourse.log.ticks")
+                        .getMergePolicyConfig()
+                        .getPolicy())
+                .isEqualTo("DiscardMergePolicy");
+        assertThat(config.findMapConfig("bourse.checkpoints.state")
+                        .getMergePolicyConfig()
+                        .getPolicy())
+                .isEqualTo("DiscardMergePolicy");
+        assertThat(config.findMapConfig("bourse.leases").getMergePolicyConfig().getPolicy())
+                .isEqualTo(HighestMergePolicy.class.getName());
+    }
+
+    /** Hazelcast may merge the half that worked into the suspended one. */
+    @Test
+    void afterASplitIntoEqualHalvesTheHigherLogStays() {
+        Config config = config(Map.of("cluster.size", "6"));
+
+        for (String map : List.of("bourse.log.ticks", "bourse.log.signals", "bourse.checkpoints.state")) {
+            assertThat(config.findMapConfig(map).getMergePolicyConfig().getPolicy())
+                    .as(map)
+                    .isEqualTo(HighestMergePolicy.class.getName());
+        }
+        assertThat(config.getSplitBrainProtectionConfig(ClusterNames.QUORUM)
+                        .getMinimumClusterSize())
+                .isEqualTo(3);
+    }
+
+    @Test
+    void aMinimumBelowHalfOfTheSizeIsRejected() {
+        Settings settings = Settings.of(Map.of("cluster.size", "6", "cluster.minimum", "2"));
+        ClusterOptions.from(settings, true);
+        assertThat(settings.faults())
+                .containsExactly("cluster.minimum: '2' is not allowed with cluster.size=6, allowed is 3 or more");
+    }
+
+    @Test
+    void withAMinimumAProcessDetectsAPauseBeforeOthersRemoveIt() {
+        PauseDetector needed = new PauseDetector();
+        config(Map.of("cluster.minimum", "2"), needed);
+        needed.update(0);
+        assertThat(needed.isActive(3_749)).isTrue();
+        assertThat(needed.isActive(3_750)).isFalse();
+
+        PauseDetector free = new PauseDetector();
+        config(Map.of(), free);
+        free.update(0);
+        assertThat(free.isActive(60_000)).isTrue();
+    }
+
+    private static Config config(Map<String, String> values) {
+        return config(values, new PauseDetector());
+    }
+
+    private static Config config(Map<String, String> values, PauseDetector pauseDetector) {
+        ClusterOptions options = ClusterOptions.from(Settings.of(values), true);
+        QuorumCheck quorumCheck =
+                new QuorumCheck(options.quorum().minimum(), options.quorum().size());
+        return HazelcastConfiguration.of(
+                options, new ProcessIdentity("name", "node", List.of("state"), "version"), quorumCheck, pauseDetector);
+    }
+
+    @Test
+    void membersHaveAttributesThatIdentifyThem() {
+        assertThat(config(Map.of()).getMemberAttributeConfig().getAttributes())
+                .containsEntry(ClusterNames.NAME, "name")
+                .containsEntry(ClusterNames.GROUPS, "state")
+                .containsEntry(
+                        ClusterNames.PROCESS,
+                        Optional.of(ProcessHandle.current().pid())
+                                .map(String::valueOf)
+                                .orElseThrow())
+                .containsKey(ClusterNames.STARTED);
+    }
+}

@@ -1,0 +1,107 @@
+package dev.bourse.platform.cluster;
+
+import static dev.bourse.platform.cluster.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.InstrumentChange;
+import dev.bourse.market.instrument.InstrumentDraft;
+import dev.bourse.platform.cluster.registry.InstrumentRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** All members share the instruments, which can be changed at runtime. */
+class InstrumentRegistryIT {
+    @Test
+    void instrumentsGetIdsInTheirOrderAndTakenSymbolsStayAsTheyAre() {
+        try (TestNode node = TestNode.alone()) {
+            InstrumentRegistry registry = node.node().instruments();
+            await(registry.addAll(List.of(draft("A", 100), draft("B", 200))));
+
+            List<Instrument> second = await(registry.addAll(List.of(draft("B", 999), draft("C", 300), draft("C", 1))));
+
+            assertThat(second)
+                    .containsExactly(draft("B", 200).withId(1), draft("C", 300).withId(2));
+            assertThat(registry.universe().instruments())
+                    .containsExactly(
+                            draft("A", 100).withId(0),
+                            draft("B", 200).withId(1),
+                            draft("C", 300).withId(2));
+            assertThatThrownBy(() -> await(registry.add(draft("A", 5))))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageStartingWith("symbol: 'A'");
+        }
+    }
+
+    @Test
+    void anIdIsNeverReused() {
+        try (TestNode node = TestNode.alone()) {
+            InstrumentRegistry registry = node.node().instruments();
+            Instrument first = await(registry.add(draft("A", 100)));
+
+            await(registry.remove("A"));
+            Instrument second = await(registry.add(draft("A", 100)));
+
+            assertThat(first.id()).isZero();
+            assertThat(second.id()).isEqualTo(1);
+            assertThat(registry.universe().instruments()).containsExactly(second);
+            assertThatThrownBy(() -> await(registry.remove("B"))).isInstanceOf(NoSuchElementException.class);
+        }
+    }
+
+    @Test
+    void severalInstrumentsAreRemovedTogetherAndUnknownSymbolsAreIgnored() {
+        TestNode.TestCluster cluster = TestNode.cluster();
+        try (TestNode first = cluster.start("data");
+                TestNode second = cluster.start("state")) {
+            InstrumentRegistry registry = first.node().instruments();
+            await(registry.addAll(List.of(draft("A", 1), draft("B", 1), draft("C", 1))));
+
+            await(registry.removeAll(List.of("A", "C", "X")));
+
+            assertThat(registry.universe().instruments())
+                    .containsExactly(draft("B", 1).withId(1));
+            Eventually.equal(
+                    List.of(draft("B", 1).withId(1)),
+                    () -> List.copyOf(second.node().instruments().universe().instruments()));
+            assertThat(await(registry.add(draft("A", 1))).id()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void everyMemberReceivesAChangeAndALateMemberKnowsAllInstruments() {
+        TestNode.TestCluster cluster = TestNode.cluster();
+        try (TestNode first = cluster.start("data");
+                TestNode second = cluster.start("state")) {
+            List<InstrumentChange> received = new CopyOnWriteArrayList<>();
+            second.node().instruments().onChange((change, universe) -> received.add(change));
+            List<InstrumentDraft> many =
+                    IntStream.range(0, 1_000).mapToObj(i -> draft("S" + i, i)).toList();
+
+            await(first.node().instruments().addAll(many));
+            Instrument gone = await(first.node().instruments().remove("S7"));
+
+            List<InstrumentChange> expected = new ArrayList<>();
+            IntStream.range(0, 1_000)
+                    .forEach(id ->
+                            expected.add(new InstrumentChange.Added(many.get(id).withId(id))));
+            expected.add(new InstrumentChange.Removed(gone));
+            Eventually.equal(expected.size(), received::size);
+            assertThat(received).containsExactlyInAnyOrderElementsOf(expected);
+            try (TestNode third = cluster.start("web")) {
+                assertThat(third.node().instruments().universe().instruments())
+                        .isEqualTo(first.node().instruments().universe().instruments())
+                        .hasSize(999);
+            }
+        }
+    }
+
+    private static InstrumentDraft draft(String symbol, long price) {
+        return new InstrumentDraft(symbol, 2, 0, 1, 1, price);
+    }
+}

@@ -1,0 +1,111 @@
+package dev.bourse.platform.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Changes of the shared configuration reach the parts of a running process that follow them. */
+class LiveSettingsTest {
+    private static final String RATE = "participants.rate";
+
+    private final List<Integer> rates = new ArrayList<>();
+
+    @Test
+    void aFollowerGetsItsOptionsWhenTheyChangeAndOnlyThen() {
+        Settings settings = Settings.of(Map.of());
+        settings.follow(LiveSettingsTest::rate, rates::add);
+
+        settings.live().apply(Map.of(RATE, "200"));
+        settings.live().apply(Map.of(RATE, "200", "web.port", "8081"));
+        settings.live().apply(Map.of("web.port", "8081"));
+
+        assertThat(rates).containsExactly(200, 100);
+    }
+
+    @Test
+    void anInvalidValueChangesNothing() {
+        Settings settings = Settings.of(Map.of());
+        List<String> levels = new ArrayList<>();
+        settings.follow(LiveSettingsTest::rate, rates::add);
+        settings.follow(read -> read.text("log.level", "info"), levels::add);
+
+        assertThat(settings.live().apply(Map.of(RATE, "-1", "log.level", "debug")))
+                .containsExactly("participants.rate: '-1' (configuration in Redis) is not allowed, allowed is a whole"
+                        + " number from 0 to 1000");
+        assertThat(rates).isEmpty();
+        assertThat(levels).isEmpty();
+    }
+
+    @Test
+    void aLocalSettingOverridesTheConfiguration() {
+        Settings settings = Settings.of(Map.of(RATE, "7"));
+        settings.follow(LiveSettingsTest::rate, rates::add);
+
+        assertThat(settings.live().apply(Map.of(RATE, "200"))).isEmpty();
+
+        assertThat(rates).isEmpty();
+    }
+
+    @Test
+    void aLateFollowerGetsWhatHasChangedSinceTheStart() {
+        Settings settings = Settings.of(Map.of());
+        settings.live().apply(Map.of(RATE, "200"));
+
+        settings.follow(LiveSettingsTest::rate, rates::add);
+
+        assertThat(rates).containsExactly(200);
+        assertThat(settings.live().keys()).containsExactly(RATE);
+    }
+
+    @Test
+    void settingsThatRunProgramsAreNotTakenFromTheConfiguration() {
+        assertThat(LocalSettings.refusal("exchange.archive", "rclone copyto %p backup:%f"))
+                .isPresent();
+        assertThat(LocalSettings.refusal("classification.python", "/bin/sh")).isPresent();
+        assertThat(LocalSettings.refusal("classification.python-engines", "true"))
+                .isPresent();
+    }
+
+    @Test
+    void secretsAndAddressesAreNotTakenFromTheConfiguration() {
+        assertThat(LocalSettings.refusal("management.token", "0123456789abcdef"))
+                .hasValueSatisfying(reason -> assertThat(reason).startsWith("is or has a secret"));
+        assertThat(LocalSettings.refusal("data.poll.url", "https://user:password@example.org/ticks"))
+                .isPresent();
+        assertThat(LocalSettings.refusal("gateway.tls-key", "/run/key.pem")).isPresent();
+        assertThat(LocalSettings.refusal("sessions.gateway-key", "-----BEGIN PUBLIC KEY-----"))
+                .isPresent();
+        assertThat(LocalSettings.refusal("redis.url", "redis://127.0.0.1:6379"))
+                .hasValueSatisfying(reason -> assertThat(reason).startsWith("is a setting of a single process"));
+        assertThat(LocalSettings.refusal("log.levels", "dev.bourse.gateway.identity.Sessions=DEBUG"))
+                .isEmpty();
+        assertThat(LocalSettings.refusal("web.port", "8081")).isEmpty();
+
+        Settings settings = Settings.of(Map.of());
+        List<String> tokens = new ArrayList<>();
+        settings.follow(read -> read.secret("management.token").orElse("none"), tokens::add);
+        settings.live().apply(Map.of("management.token", "0123456789abcdef"));
+
+        assertThat(tokens).isEmpty();
+    }
+
+    @Test
+    void anInvalidValueIsAFaultAlsoWhereALocalValueOverridesIt() {
+        LiveSettings live = Settings.of(Map.of(RATE, "200")).live();
+
+        SettingsReview invalid = live.review(Map.of(RATE, "none"), Set.of(RATE), LiveSettingsTest::rate);
+        SettingsReview valid = live.review(Map.of(RATE, "300"), Set.of(RATE), LiveSettingsTest::rate);
+
+        assertThat(invalid.faults()).singleElement().asString().startsWith(RATE + ": 'none' (configuration in Redis)");
+        assertThat(valid.faults()).isEmpty();
+        assertThat(valid.overridden()).containsOnlyKeys(RATE);
+    }
+
+    private static int rate(Settings settings) {
+        return settings.integer(RATE, 100, 0, 1_000);
+    }
+}

@@ -1,0 +1,103 @@
+package dev.bourse.platform.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.telemetry.PrometheusTelemetry;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.ServerSSLOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CertificateTest {
+
+    @TempDir
+    private Path folder;
+
+    private final Vertx vertx = Vertx.vertx();
+    private final PrometheusTelemetry telemetry = new PrometheusTelemetry();
+
+    @AfterEach
+    void end() throws Exception {
+        vertx.close().await(10, TimeUnit.SECONDS);
+    }
+
+    @Test
+    @DisplayName("New connections use a renewed certificate, and an invalid one is ignored")
+    void aRenewedCertificateNeedsNoRestart() throws Exception {
+        TestCertificates.create(folder, "old");
+        TestCertificates.create(folder, "new");
+        install("old", "old");
+        Certificate certificate = certificate();
+
+        HttpServer server = await(certificate
+                .load()
+                .compose(loaded -> vertx.createHttpServer(
+                                new HttpServerOptions().setSsl(true).setKeyCertOptions(loaded))
+                        .requestHandler(request -> request.response().end())
+                        .listen(0, "127.0.0.1")));
+        certificate.renew(server, new ServerSSLOptions());
+        assertThat(served(server)).isEqualTo("CN=old");
+
+        install("new", "old");
+        assertThat(await(certificate.update())).isFalse();
+        assertThat(served(server)).isEqualTo("CN=old");
+        assertThat(telemetry.scrape()).contains("bourse_certificate_broken 1");
+
+        install("new", "new");
+        await(certificate.update());
+        assertThat(served(server)).isEqualTo("CN=new");
+        assertThat(telemetry.scrape())
+                .contains("bourse_certificate_broken 0")
+                .containsPattern("bourse_certificate_renewals_total [1-9]");
+    }
+
+    @Test
+    @DisplayName("A server does not start with the key of another certificate")
+    void anInvalidPairIsRejectedAtTheStart() throws Exception {
+        TestCertificates.create(folder, "one");
+        TestCertificates.create(folder, "other");
+        install("one", "other");
+        assertThatThrownBy(() -> await(certificate().load()))
+                .hasRootCauseMessage("the key does not belong to the certificate")
+                .isInstanceOf(StartFailure.class);
+    }
+
+    private Certificate certificate() {
+        return new Certificate(vertx, folder.resolve("tls.crt"), folder.resolve("tls.key"), telemetry);
+    }
+
+    private void install(String certificate, String key) throws IOException {
+        Files.writeString(folder.resolve("tls.crt"), Files.readString(folder.resolve(certificate + ".crt")));
+        Files.writeString(folder.resolve("tls.key"), Files.readString(folder.resolve(key + ".key")));
+    }
+
+    private String served(HttpServer server) throws Exception {
+        NetClient client = vertx.createNetClient(
+                new NetClientOptions().setSsl(true).setTrustAll(true).setHostnameVerificationAlgorithm(""));
+        NetSocket socket = await(client.connect(server.actualPort(), "127.0.0.1"));
+        String name = ((X509Certificate) socket.sslSession().getPeerCertificates()[0])
+                .getSubjectX500Principal()
+                .getName();
+        await(client.close());
+        return name;
+    }
+
+    private static <T> T await(Future<T> future) throws Exception {
+        return future.await(20, TimeUnit.SECONDS);
+    }
+}

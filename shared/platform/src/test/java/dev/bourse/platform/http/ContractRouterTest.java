@@ -1,0 +1,140 @@
+package dev.bourse.platform.http;
+
+import static dev.bourse.platform.cluster.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.handler.BodyHandler;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The behaviour that all APIs have in common. */
+class ContractRouterTest {
+    private static final JsonObject CONTRACT = new JsonObject("""
+        {"paths": {
+          "/v1/things": {"get": {"operationId": "things", "parameters": [
+              {"name": "limit", "in": "query", "schema": {"type": "integer", "minimum": 1}}]}},
+          "/v1/things/{name}": {
+            "get": {"operationId": "thing", "parameters": [
+              {"name": "name", "in": "path", "required": true, "schema": {"type": "string"}}]},
+            "put": {"operationId": "change",
+              "parameters": [{"name": "name", "in": "path", "required": true, "schema": {"type": "string"}}],
+              "requestBody": {"required": true, "content": {"application/json": {"schema":
+                {"type": "object", "additionalProperties": false, "required": ["size"],
+                 "properties": {"size": {"type": "integer"}}}}}}}}}}\
+        """);
+
+    private static final Vertx VERTX = Vertx.vertx();
+    private static final HttpClient CLIENT = HttpClient.newHttpClient();
+    private static int port;
+
+    @BeforeAll
+    static void listen() {
+        Contract contract = new Contract(CONTRACT);
+        Operations operations = new Operations(contract)
+                .put("things", request -> {
+                    throw new IllegalStateException("a defect");
+                })
+                .put(
+                        "thing",
+                        request -> request.required("name").equals("a/b")
+                                ? Future.succeededFuture(Reply.ok(new JsonObject().put("name", "a/b")))
+                                : Future.failedFuture(
+                                        Problem.of(ErrorCode.OVERLOADED).retryAfter(2)))
+                .put("change", request -> Future.succeededFuture(Reply.created(new JsonObject(request.body()))));
+        Router router = Router.router(VERTX);
+        router.route().handler(BodyHandler.create(false).setBodyLimit(100));
+        router.get("/v1/stream").handler(context -> Requests.checkHandshake(context.request(), true));
+        router.route().subRouter(ContractRouter.create(VERTX, contract, operations));
+        port = await(new HttpListener(VERTX, "test", HttpListener.bounded(new HostPort("127.0.0.1", 0))).start(router))
+                .actualPort();
+    }
+
+    @AfterAll
+    static void close() {
+        CLIENT.close();
+        await(VERTX.close());
+    }
+
+    @Test
+    void aCallReachesItsHandlerWithItsParametersAndItsBody() throws Exception {
+        assertThat(send("GET", "/v1/things/a%2Fb", "").body()).isEqualTo("{\"name\":\"a/b\"}");
+
+        HttpResponse<String> changed = send("PUT", "/v1/things/a", "{\"size\":7}");
+
+        assertThat(changed.statusCode()).isEqualTo(201);
+        assertThat(changed.body()).isEqualTo("{\"size\":7}");
+        assertThat(changed.headers().firstValue("date")).isPresent();
+        assertThat(new JsonObject(send("GET", "/openapi.json", "").body())).isEqualTo(CONTRACT);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "GET; /v1/nothing; ''; 404; unknown-path",
+                "GET; /elsewhere; ''; 404; unknown-path",
+                "GET; /v1//things; ''; 404; unknown-path",
+                "GET; /v1/things/; ''; 404; unknown-path",
+                "POST; /v1/things; ''; 405; method-not-allowed",
+                "GET; /v1/things?limit=0; ''; 400; invalid-parameter",
+                "GET; /v1/things?limit=1&limit=2; ''; 400; unknown-parameter",
+                "GET; /v1/things; {}; 400; unexpected-body",
+                "PUT; /v1/things/a; ''; 400; missing-body",
+                "PUT; /v1/things/a; {; 400; malformed-body",
+                "PUT; /v1/things/a; {\"size\":true}; 400; invalid-field",
+                "GET; /v1/stream; ''; 426; upgrade-required",
+                "GET; /v1/things; ''; 500; internal",
+                "GET; /v1/things/a; ''; 503; overloaded"
+            })
+    void aFailedRequestGetsItsProblemDetails(String method, String path, String body, int status, String code)
+            throws Exception {
+        HttpResponse<String> refused = send(method, path, body);
+
+        JsonObject problem = new JsonObject(refused.body());
+        assertThat(refused.statusCode() + " " + problem.getString("code")).isEqualTo(status + " " + code);
+        assertThat(problem.getInteger("status")).isEqualTo(status);
+        assertThat(refused.headers().firstValue("content-type")).contains("application/problem+json");
+    }
+
+    @Test
+    void anErrorHasTheHeadersAllowOrRetryAfter() throws Exception {
+        assertThat(send("POST", "/v1/things/a", "").headers().firstValue("allow"))
+                .contains("GET, PUT");
+        assertThat(send("GET", "/v1/things/a", "").headers().firstValue("retry-after"))
+                .contains("2");
+    }
+
+    @Test
+    void aBodyAboveTheLimitIsRejected() throws Exception {
+        HttpResponse<String> refused = send("PUT", "/v1/things/a", "x".repeat(101));
+
+        assertThat(refused.statusCode()).isEqualTo(413);
+        assertThat(refused.body()).contains("body-too-large");
+    }
+
+    private static HttpResponse<String> send(String method, String path, String body) throws Exception {
+        String address = "http://127.0.0.1:" + port + path;
+        return CLIENT.send(
+                HttpRequest.newBuilder(URI.create(address))
+                        .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
+                        .header("Content-Type", "application/json")
+                        .build(),
+                BodyHandlers.ofString());
+    }
+}

@@ -1,0 +1,81 @@
+package dev.bourse.platform.http;
+
+import dev.bourse.platform.access.AccessToken;
+import dev.bourse.platform.access.EndedSessions;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.access.Secret;
+import dev.bourse.platform.access.SigningKey;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Creates and ends sessions like a gateway, for tests of services that read its access tokens. */
+public final class TestSessions implements SessionSource {
+    private static final long LIFE_SECONDS = 300;
+
+    private final SigningKey key = SigningKey.of(Secret.of(new byte[32]), "test");
+    private final List<String> ended = new CopyOnWriteArrayList<>();
+    private final Clock clock;
+    private volatile boolean silent;
+
+    public TestSessions(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** A valid token of a session. */
+    public String token(Role role, String session) {
+        return token("someone", role, session);
+    }
+
+    /** A valid token of a user. */
+    public String token(String user, Role role, String session) {
+        long now = clock.millis() / 1_000;
+        return new AccessToken(user, role, true, session, "test", now, now + LIFE_SECONDS).write(key);
+    }
+
+    /** A valid token of a trader who is not verified. */
+    public String unverified(String user) {
+        long now = clock.millis() / 1_000;
+        return new AccessToken(user, Role.TRADER, false, user, "test", now, now + LIFE_SECONDS).write(key);
+    }
+
+    /** A token that expired a second ago. */
+    public String expired(Role role) {
+        long now = clock.millis() / 1_000;
+        return new AccessToken("someone", role, true, "old", "test", now - LIFE_SECONDS, now - 1).write(key);
+    }
+
+    /** A token that was signed with another key. */
+    public String forged(Role role) {
+        long now = clock.millis() / 1_000;
+        return new AccessToken("someone", role, true, "forged", "test", now, now + LIFE_SECONDS)
+                .write(SigningKey.of(Secret.of(new byte[32]), "another"));
+    }
+
+    /** Ends a session. */
+    public void end(String session) {
+        ended.add(session);
+    }
+
+    /** Stops to answer requests for ended sessions, or resumes. */
+    public void silent(boolean now) {
+        silent = now;
+    }
+
+    @Override
+    public Future<SignedStatement> after(long number) {
+        if (silent) {
+            return Future.failedFuture("connection refused");
+        }
+        List<String> all = List.copyOf(ended);
+        String statement = new EndedSessions(
+                        "test",
+                        number,
+                        all.size(),
+                        clock.millis(),
+                        all.subList((int) Math.min(number, all.size()), all.size()))
+                .write(key);
+        return Future.succeededFuture(new SignedStatement(key.verifying().text(), statement));
+    }
+}

@@ -1,0 +1,170 @@
+package dev.bourse.servers;
+
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.file.PrivateFiles;
+import dev.bourse.platform.process.Program;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A PostgreSQL server on loopback, with its data in a folder. Its user and its database are {@code bourse}. PostgreSQL
+ * refuses to run as root. It then runs as the user nobody, which may read the folders of this user. Blocks. Safe for
+ * all threads.
+ */
+public final class EmbeddedPostgres implements AutoCloseable {
+    private static final String NAME = "bourse";
+    private static final int NOBODY = 65_534;
+    /** Root's folders are closed to others, so the server keeps the right to pass through them. */
+    private static final List<String> AS_NOBODY = List.of(
+            "--reuid=" + NOBODY,
+            "--regid=" + NOBODY,
+            "--clear-groups",
+            "--inh-caps=+dac_override",
+            "--ambient-caps=+dac_override");
+
+    private final Path folder;
+    private final int port;
+    private final String password;
+    private @Nullable ServerProcess server;
+
+    private EmbeddedPostgres(Path folder, int port) {
+        this.folder = folder.toAbsolutePath();
+        this.port = port;
+        this.password = ServerPassword.of(this.folder);
+    }
+
+    /**
+     * A server that is not started yet. Its address is known already.
+     *
+     * @param folder the data, the password and the log
+     * @param port a free port
+     */
+    public static EmbeddedPostgres at(Path folder, int port) {
+        return new EmbeddedPostgres(folder, port);
+    }
+
+    /**
+     * Starts the server, also after {@link #kill} or {@link #close}. It accepts connections some moments later. The
+     * first start in a folder creates the database.
+     *
+     * @throws StartFailure with the server's message
+     */
+    public synchronized EmbeddedPostgres start() {
+        close();
+        try {
+            ServerPassword.write(PrivateFiles.folder(folder), password);
+            if (!Files.exists(folder.resolve("data/PG_VERSION"))) {
+                create(folder);
+            }
+        } catch (IOException failed) {
+            throw new StartFailure("cannot create a database in " + folder + ": " + failed.getMessage(), failed);
+        }
+        launch();
+        return this;
+    }
+
+    /** Starts the running server again whenever it dies, until {@link #kill} or {@link #close}. */
+    public synchronized EmbeddedPostgres keepRunning() {
+        new Restarts("PostgreSQL", this, this::launch).watch(Objects.requireNonNull(server));
+        return this;
+    }
+
+    /** The address with user and password, for the setting {@code database.url}. */
+    public String url() {
+        return "postgresql://" + NAME + ":" + password + "@127.0.0.1:" + port + "/" + NAME;
+    }
+
+    /** Kills the server, as a crash does. */
+    public synchronized void kill() {
+        if (server != null) {
+            server.kill();
+        }
+    }
+
+    /** The number of the server's process. The server must be started. */
+    public synchronized long pid() {
+        return Objects.requireNonNull(server).pid();
+    }
+
+    @Override
+    public synchronized void close() {
+        if (server != null) {
+            server.close();
+        }
+    }
+
+    private ServerProcess launch() {
+        List<String> command = new ArrayList<>(List.of(program("postgres"), "-D", data(folder)));
+        List.of(
+                        "port=" + port,
+                        "listen_addresses=127.0.0.1",
+                        "unix_socket_directories=",
+                        "max_connections=100",
+                        "shared_buffers=64MB",
+                        "wal_buffers=8MB",
+                        "fsync=on",
+                        "synchronous_commit=on")
+                .forEach(option -> command.addAll(List.of("-c", option)));
+        server = ServerProcess.start(user(), command, "", folder.resolve("postgres.log"));
+        return server;
+    }
+
+    private static void create(Path folder) throws IOException {
+        Path data = folder.resolve("data");
+        PrivateFiles.folder(data);
+        if (isRoot()) {
+            Files.setAttribute(data, "unix:uid", NOBODY);
+            Files.setAttribute(data, "unix:gid", NOBODY);
+        }
+        run(List.of(
+                program("initdb"),
+                "--pgdata=" + data(folder),
+                "--username=" + NAME,
+                "--auth=scram-sha-256",
+                "--pwfile=" + folder.resolve("password"),
+                "--encoding=UTF8",
+                "--locale=C",
+                "--no-instructions"));
+        run(List.of(
+                "sh",
+                "-c",
+                "echo 'CREATE DATABASE " + NAME + "' | \"$0\" --single -D \"$1\" postgres",
+                program("postgres"),
+                data(folder)));
+    }
+
+    private static void run(List<String> command) throws IOException {
+        List<String> words = new ArrayList<>(List.of("setpriv", "--pdeathsig", "INT"));
+        words.addAll(user());
+        words.addAll(command);
+        Program.Result result = Program.run(words.toArray(String[]::new));
+        if (result.code() != 0) {
+            throw new IOException(result.text());
+        }
+    }
+
+    private static List<String> user() {
+        return isRoot() ? AS_NOBODY : List.of();
+    }
+
+    static boolean isRoot() {
+        try {
+            return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
+    private static String program(String name) {
+        return Programs.postgres().resolve("bin").resolve(name).toString();
+    }
+
+    private static String data(Path folder) {
+        return folder.resolve("data").toString();
+    }
+}

@@ -1,0 +1,62 @@
+package dev.bourse.servers;
+
+import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.file.PrivateFiles;
+import dev.bourse.platform.redis.RedisAddress;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The Redis server that runs in a folder, which may belong to another process. Blocks. */
+record RunningRedis(String url, long pid) {
+    private static final String PID = "pid";
+    private static final int TIMEOUT_MILLIS = 1_000;
+
+    static void write(Path folder, String url, long pid) throws IOException {
+        PrivateFiles.replace(folder.resolve(PID), String.valueOf(pid));
+        PrivateFiles.replace(folder.resolve(RedisAddress.FILE), url);
+    }
+
+    /** The server of a folder, if it accepts the password of this folder. */
+    static Optional<RunningRedis> in(Path folder) {
+        try {
+            Path address = folder.resolve(RedisAddress.FILE);
+            if (!Files.exists(address)) {
+                return Optional.empty();
+            }
+            RunningRedis server = new RunningRedis(
+                    PrivateFiles.secret(address),
+                    Long.parseLong(Files.readString(folder.resolve(PID)).strip()));
+            return server.answers() ? Optional.of(server) : Optional.empty();
+        } catch (IOException | IllegalArgumentException unusable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether the server goes on. It ends by itself some moments after the process that started it. */
+    boolean staysAlive() {
+        return ServerProcess.staysAlive(pid);
+    }
+
+    /** Another program may have taken the port, but it does not know the password. */
+    private boolean answers() {
+        RedisAddress address = RedisAddress.parse(url);
+        HostPort server = address.servers().getFirst();
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(server.host(), server.port()), TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.getOutputStream().write(("AUTH " + address.password() + "\r\n").getBytes(StandardCharsets.UTF_8));
+            String answer = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
+                    .readLine();
+            return "+OK".equals(answer);
+        } catch (IOException nobody) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package dev.bourse.servers;
+
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.Program;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * A server as a child process. The operating system ends it with this JVM, even after SIGKILL. On the command line is
+ * no secret, because other users can see it.
+ */
+final class ServerProcess implements AutoCloseable {
+    private static final long END_SECONDS = 10;
+    private static final long LATE_SECONDS = 3;
+    /** The system sends the signal when the thread that started the process ends, so this thread never ends. */
+    private static final ExecutorService STARTER = Executors.newSingleThreadExecutor(
+            task -> Thread.ofPlatform().daemon().name("start-servers").unstarted(task));
+
+    private final Process process;
+    private volatile boolean endedOnPurpose;
+
+    private ServerProcess(Process process) {
+        this.process = process;
+    }
+
+    /**
+     * Starts a server.
+     *
+     * @param user options of setpriv that set the user of the process, empty for the user of this JVM
+     * @param input the standard input of the process
+     * @param log receives the output
+     */
+    static ServerProcess start(List<String> user, List<String> command, String input, Path log) {
+        // Ctrl-C signals all processes of the terminal. In its own session, the server stays until its clients end.
+        List<String> words = new ArrayList<>(List.of("setsid", "setpriv", "--pdeathsig", "INT"));
+        words.addAll(user);
+        words.addAll(command);
+        try {
+            return STARTER.submit(() -> {
+                        Process process = ChildProcess.start(new ProcessBuilder(words), log, line -> {})
+                                .process();
+                        try (var in = process.outputWriter()) {
+                            in.write(input);
+                        }
+                        return new ServerProcess(process);
+                    })
+                    .get();
+        } catch (ExecutionException failed) {
+            throw new StartFailure("cannot start " + command.getFirst() + ": " + failed.getCause(), failed);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new StartFailure("the start of " + command.getFirst() + " was interrupted", interrupted);
+        }
+    }
+
+    /** Whether a server of another process is still alive after some seconds. A server ends soon after its process. */
+    static boolean staysAlive(long pid) {
+        try {
+            return ProcessHandle.of(pid)
+                    .filter(ProcessHandle::isAlive)
+                    .map(ProcessHandle::onExit)
+                    .map(end -> end.thenApply(ended -> false).completeOnTimeout(true, LATE_SECONDS, TimeUnit.SECONDS))
+                    .map(CompletableFuture::join)
+                    .orElse(false);
+        } catch (UnsupportedOperationException unknown) {
+            return false;
+        }
+    }
+
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
+    CompletableFuture<?> onExit() {
+        return process.onExit();
+    }
+
+    /** Whether {@link #kill} or {@link #close} was called. */
+    boolean isEndedOnPurpose() {
+        return endedOnPurpose;
+    }
+
+    long pid() {
+        return process.pid();
+    }
+
+    /** Ends the process at once, as a crash does. */
+    void kill() {
+        endedOnPurpose = true;
+        process.destroyForcibly();
+        await();
+    }
+
+    /** Ends the process in an orderly way, and after 10 s in any way. */
+    @Override
+    public void close() {
+        endedOnPurpose = true;
+        if (!process.isAlive()) {
+            // Its number may belong to another process by now.
+            return;
+        }
+        try {
+            // SIGINT: both servers then write their data and end without waiting for their clients.
+            Program.run("kill", "-INT", String.valueOf(process.pid()));
+            process.onExit().get(END_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException stuck) {
+            kill();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            process.destroyForcibly();
+        }
+    }
+
+    private void await() {
+        process.onExit().join();
+    }
+}

@@ -1,0 +1,246 @@
+package dev.bourse.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.platform.config.SettingSources;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.SettingsReview;
+import dev.bourse.platform.config.store.ChangeResult;
+import dev.bourse.platform.config.store.ChangeResult.Changed;
+import dev.bourse.platform.config.store.ChangeResult.Conflict;
+import dev.bourse.platform.config.store.ChangeResult.Refused;
+import dev.bourse.platform.config.store.Configuration;
+import dev.bourse.platform.config.store.ConfigurationService;
+import dev.bourse.platform.config.store.ProcessConfiguration;
+import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.redis.RedisAddress;
+import dev.bourse.platform.redis.RedisLink;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The configuration in a real Redis server, which is killed and started again. */
+@Timeout(120)
+class ConfigurationTest {
+    private static final String RATE = "participants.rate";
+
+    private final Vertx vertx = Vertx.vertx();
+    private final List<ProcessConfiguration> processes = new ArrayList<>();
+    private final BlockingQueue<Integer> rates = new LinkedBlockingQueue<>();
+
+    @TempDir
+    Path folder;
+
+    private EmbeddedRedis server;
+    private ConfigurationService configuration;
+    private ConfigurationService unchecked;
+
+    @BeforeEach
+    void start() {
+        server = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp()).start();
+        RedisLink link = RedisLink.open(
+                vertx, RedisAddress.parse(server.url()), Duration.ofSeconds(5), opened -> Future.succeededFuture());
+        while (!link.isConnected()) {
+            Thread.onSpinWait();
+        }
+        unchecked = new ConfigurationService(vertx, link, Clock.SYSTEM, Optional.empty());
+        // Stands for a program that knows all groups, and accepts any value of those that do not run.
+        configuration = new ConfigurationService(
+                vertx,
+                link,
+                Clock.SYSTEM,
+                Optional.of((before, after, changed) -> new SettingsReview(List.of(), changed, Set.of(), Map.of())));
+    }
+
+    @AfterEach
+    void close() {
+        processes.forEach(process -> join(process.close()));
+        join(vertx.close());
+        server.close();
+    }
+
+    @Test
+    void aChangeReachesARunningProcessAlsoAfterACrashOfRedis() throws InterruptedException {
+        process(Settings.of(Map.of()));
+
+        assertThat(set(RATE, "200")).isEqualTo(new Changed(1, List.of()));
+        assertThat(rates.poll(30, TimeUnit.SECONDS)).isEqualTo(200);
+
+        server.kill();
+        server.start();
+        assertThat(setWhenConnected(RATE, "300")).isInstanceOf(Changed.class);
+        assertThat(rates.poll(30, TimeUnit.SECONDS)).isEqualTo(300);
+    }
+
+    @Test
+    void anInvalidValueIsRefusedWithAllFaultsAndNothingChanges() {
+        process(Settings.of(Map.of()));
+
+        ChangeResult result = join(configuration.change(
+                Map.of(
+                        RATE,
+                        Optional.of("-1"),
+                        "participants.stocks",
+                        Optional.of("many"),
+                        "participants.seed",
+                        Optional.of("7"),
+                        "participants.sed",
+                        Optional.of("7"),
+                        "database.url",
+                        Optional.of("postgresql://localhost/bourse")),
+                "anna",
+                OptionalLong.empty()));
+
+        assertThat(((Refused) result).faults())
+                .hasSize(4)
+                .anySatisfy(fault -> assertThat(fault).startsWith("database.url is a setting of a single process"))
+                .anySatisfy(fault -> assertThat(fault).endsWith("did you mean participants.seed?"))
+                .anySatisfy(fault -> assertThat(fault).startsWith("participants.rate: '-1' (configuration in Redis)"))
+                .anySatisfy(fault -> assertThat(fault).startsWith("participants.stocks: 'many'"));
+        assertThat(join(configuration.read())).isEqualTo(Configuration.EMPTY);
+        assertThat(rates).isEmpty();
+    }
+
+    @Test
+    void aValueThatNobodyCanCheckIsRefused() {
+        process(Settings.of(Map.of()));
+
+        assertThat(join(unchecked.change(
+                        Map.of("web.port", Optional.of("none"), RATE, Optional.of("200")),
+                        "anna",
+                        OptionalLong.empty())))
+                .isEqualTo(new Refused(List.of("web.port cannot be checked, because no running process reads it,"
+                        + " start one, or use './bourse config set'")));
+        assertThat(join(unchecked.read())).isEqualTo(Configuration.EMPTY);
+    }
+
+    @Test
+    void whatCannotChangeNowSaysSo() {
+        process(Settings.of(Map.of("participants.seed", "3")));
+
+        assertThat(set("participants.stocks", "50"))
+                .isEqualTo(new Changed(1, List.of("participants.stocks takes effect at the next start of test-1")));
+        assertThat(set("participants.seed", "4"))
+                .isEqualTo(new Changed(
+                        2,
+                        List.of("participants.seed does not change in test-1, which has its own value from"
+                                + " --participants.seed")));
+        assertThat(set("web.port", "8081"))
+                .isEqualTo(new Changed(
+                        3, List.of("web.port takes effect at the next start, because no running process reads it")));
+    }
+
+    @Test
+    void changesOfManyUsersAtTheSameTimeFollowOneAfterTheOther() {
+        List<Future<ChangeResult>> changes = new ArrayList<>();
+        for (int user = 1; user <= 20; user++) {
+            changes.add(configuration.change(
+                    Map.of(RATE, Optional.of("" + user), "participants.seed", Optional.of("" + user)),
+                    "user " + user,
+                    OptionalLong.empty()));
+        }
+        join(Future.all(changes));
+
+        Configuration last = join(configuration.read());
+        assertThat(last.version()).isEqualTo(20);
+        assertThat(last.values().get(RATE)).isEqualTo(last.values().get("participants.seed"));
+        assertThat(join(configuration.history(0, 100)))
+                .hasSize(20)
+                .allSatisfy(change -> assertThat(change.values())
+                        .hasSize(2)
+                        .allSatisfy(value -> assertThat("user " + value.after().orElseThrow())
+                                .isEqualTo(change.author())));
+    }
+
+    @Test
+    void aChangeOfAnOldVersionIsAConflict() {
+        set(RATE, "200");
+        set(RATE, "300");
+
+        assertThat(join(configuration.change(Map.of(RATE, Optional.of("400")), "anna", OptionalLong.of(1))))
+                .isEqualTo(new Conflict(1, 2));
+        assertThat(join(configuration.read()).values()).containsEntry(RATE, "300");
+    }
+
+    @Test
+    void aProcessStartsFromTheLastCopyWithoutRedisAndFollowsWhenItReturns() throws InterruptedException {
+        set(RATE, "200");
+        open();
+        server.kill();
+
+        ProcessConfiguration process = open();
+        Configuration last = process.start().join();
+
+        assertThat(last.values()).containsEntry(RATE, "200");
+        assertThat(process.source()).startsWith(folder.resolve("copy.json") + ", because Redis at 127.0.0.1:");
+        server.start();
+        follow(process, Settings.of(SettingSources.read(List.of(), Map.of()).withShared(last.values())));
+        assertThat(setWhenConnected(RATE, "300")).isInstanceOf(Changed.class);
+        assertThat(rates.poll(30, TimeUnit.SECONDS)).isEqualTo(300);
+    }
+
+    private void process(Settings settings) {
+        follow(open(), settings);
+        while (!join(configuration.processes()).contains("test-1")) {
+            Thread.onSpinWait();
+        }
+    }
+
+    private ProcessConfiguration open() {
+        ProcessConfiguration process =
+                ProcessConfiguration.open(RedisAddress.parse(server.url()), folder.resolve("copy.json"));
+        process.start().join();
+        processes.add(process);
+        return process;
+    }
+
+    private void follow(ProcessConfiguration process, Settings settings) {
+        settings.follow(ConfigurationTest::rate, rates::add);
+        process.follow(settings.live(), "test-1", read -> {
+            rate(read);
+            read.integer("participants.stocks", 100, 1, 1_000);
+            read.integer("participants.seed", 1, 1, 1_000);
+        });
+    }
+
+    private static int rate(Settings settings) {
+        return settings.integer(RATE, 100, 0, 1_000);
+    }
+
+    private ChangeResult set(String key, String value) {
+        return join(configuration.change(Map.of(key, Optional.of(value)), "anna", OptionalLong.empty()));
+    }
+
+    private ChangeResult setWhenConnected(String key, String value) {
+        while (true) {
+            try {
+                return set(key, value);
+            } catch (RuntimeException notYet) {
+                Thread.onSpinWait();
+            }
+        }
+    }
+
+    private static <T> T join(Future<T> future) {
+        return future.toCompletionStage()
+                .toCompletableFuture()
+                .orTimeout(30, TimeUnit.SECONDS)
+                .join();
+    }
+}

@@ -1,0 +1,157 @@
+package dev.bourse.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.redis.RedisAddress;
+import dev.bourse.platform.redis.RedisLink;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.redis.client.Command;
+import io.vertx.redis.client.Request;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Shows A7 (5): the connection returns after a crash of Redis, with its subscriptions. */
+@Timeout(180)
+class RedisLinkTest {
+    private final Vertx vertx = Vertx.vertx();
+
+    @TempDir
+    Path folder;
+
+    @AfterEach
+    void close() {
+        join(vertx.close());
+    }
+
+    @Test
+    void connectsAgainAfterACrash() {
+        try (EmbeddedRedis server = EmbeddedRedis.at(folder, FreePorts.tcp()).start()) {
+            RedisLink link = open(server);
+            awaitConnection(link, 1);
+            assertThat(join(link.batch(List.of(
+                                    Request.cmd(Command.SET, "name", "seven"), Request.cmd(Command.GET, "name"))))
+                            .getLast()
+                            .toString())
+                    .isEqualTo("seven");
+
+            server.kill();
+            server.start();
+            awaitConnection(link, 2);
+
+            join(link.send(Request.cmd(Command.SET, "name", "eight")));
+            assertThat(String.valueOf(join(link.send(Request.cmd(Command.GET, "name")))))
+                    .isEqualTo("eight");
+        }
+    }
+
+    @Test
+    void aRejectedCommandLeavesTheConnectionIntact() {
+        try (EmbeddedRedis server = EmbeddedRedis.at(folder, FreePorts.tcp()).start()) {
+            RedisLink link = open(server);
+            awaitConnection(link, 1);
+
+            join(link.send(Request.cmd(Command.SET, "name", "seven")));
+            assertThatThrownBy(() -> join(link.send(Request.cmd(Command.INCR, "name"))))
+                    .hasMessageContaining("not an integer");
+            assertThat(link.isConnected()).isTrue();
+        }
+    }
+
+    @Test
+    void theServerLeadsItsOwnProcessGroupSoThatCtrlCDoesNotReachIt() throws IOException {
+        try (EmbeddedRedis server = EmbeddedRedis.at(folder, FreePorts.tcp()).start()) {
+            awaitConnection(open(server), 1);
+
+            String status = Files.readString(Path.of("/proc/" + server.pid() + "/stat"));
+            String group = status.substring(status.lastIndexOf(')')).split(" ")[3];
+
+            assertThat(group).isEqualTo(String.valueOf(server.pid()));
+        }
+    }
+
+    @Test
+    void subscribesAgain() throws InterruptedException {
+        try (EmbeddedRedis server = EmbeddedRedis.at(folder, FreePorts.tcp()).start()) {
+            BlockingQueue<String> messages = new LinkedBlockingQueue<>();
+            RedisLink subscriber = subscribe(server, messages);
+            RedisLink publisher = open(server);
+            awaitConnection(subscriber, 1);
+            server.kill();
+            server.start();
+            awaitConnection(subscriber, 2);
+            awaitConnection(publisher, 1);
+
+            join(publisher.send(Request.cmd(Command.PUBLISH, "news", "after the crash")));
+
+            assertThat(messages.poll(10, TimeUnit.SECONDS)).isEqualTo("after the crash");
+        }
+    }
+
+    @Test
+    void commandsFindTheServerInItsFolder() {
+        try (EmbeddedRedis server = EmbeddedRedis.at(folder, FreePorts.tcp()).start()) {
+            Settings settings = Settings.of(Map.of("redis.folder", folder.toString()));
+            assertThat(RedisAddress.fromCommand(settings)).contains(RedisAddress.parse(server.url()));
+        }
+    }
+
+    @Test
+    void aUserAndAPasswordWithAnyCharactersCanConnect() {
+        try (EmbeddedRedis server = EmbeddedRedis.at(folder, FreePorts.tcp(), "user reader on >a/b@c+d ~* +@all")
+                .start()) {
+            String url = "redis://reader:a%2Fb%40c+d@127.0.0.1:" + server.port();
+            RedisLink link = RedisLink.open(
+                    vertx, RedisAddress.parse(url), Duration.ofSeconds(5), connection -> Future.succeededFuture());
+            awaitConnection(link, 1);
+
+            assertThat(String.valueOf(join(link.send(Request.cmd(Command.ACL, "WHOAMI")))))
+                    .isEqualTo("reader");
+        }
+    }
+
+    private RedisLink open(EmbeddedRedis server) {
+        return RedisLink.open(
+                vertx, RedisAddress.parse(server.url()), Duration.ofSeconds(5), connection -> Future.succeededFuture());
+    }
+
+    private RedisLink subscribe(EmbeddedRedis server, BlockingQueue<String> messages) {
+        return RedisLink.open(vertx, RedisAddress.parse(server.url()), Duration.ofSeconds(5), connection -> {
+            connection.handler(push -> {
+                if (push.size() == 3 && push.get(0).toString().equals("message")) {
+                    messages.add(push.get(2).toString());
+                }
+            });
+            return connection.send(Request.cmd(Command.SUBSCRIBE, "news"));
+        });
+    }
+
+    private static void awaitConnection(RedisLink link, long number) {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        while (!(link.isConnected() && link.connections() >= number)) {
+            assertThat(System.nanoTime()).as("connected").isLessThan(end);
+            Thread.onSpinWait();
+        }
+    }
+
+    private static <T> T join(Future<T> future) {
+        return future.toCompletionStage()
+                .toCompletableFuture()
+                .orTimeout(30, TimeUnit.SECONDS)
+                .join();
+    }
+}

@@ -1,0 +1,54 @@
+package dev.bourse.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.process.FreePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Shows A7: a server that dies is started again without a person. */
+class RestartsTest {
+    @TempDir
+    Path folder;
+
+    private final int port = FreePorts.tcp();
+
+    @Test
+    void redisListensAgainAfterEachCrash() {
+        try (EmbeddedRedis server = EmbeddedRedis.at(folder, port).start().keepRunning()) {
+            killTwice(server::pid);
+        }
+        assertThat(listens()).isFalse();
+    }
+
+    @Test
+    void postgresListensAgainAfterEachCrash() {
+        try (EmbeddedPostgres server = EmbeddedPostgres.at(folder, port).start().keepRunning()) {
+            killTwice(server::pid);
+        }
+        assertThat(listens()).isFalse();
+    }
+
+    private void killTwice(LongSupplier pid) {
+        Eventually.equal(true, this::listens);
+        for (int crash = 0; crash < 2; crash++) {
+            long killed = pid.getAsLong();
+            ProcessHandle.of(killed).orElseThrow().destroyForcibly();
+            Eventually.equal(true, () -> pid.getAsLong() != killed && listens());
+        }
+    }
+
+    private boolean listens() {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            return socket.isConnected();
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+}

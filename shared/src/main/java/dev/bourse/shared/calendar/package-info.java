@@ -1,8 +1,0 @@
-/**
- * Trading days, hours, holidays and auctions of markets. A calendar's name or file flows in. Trading days, phases and
- * the bounds of daily, weekly and monthly bars flow out.
- */
-@NullMarked
-package dev.bourse.shared.calendar;
-
-import org.jspecify.annotations.NullMarked;

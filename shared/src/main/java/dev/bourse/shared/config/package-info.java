@@ -1,8 +1,0 @@
-/**
- * Reads and checks the settings of a process. Text from a file, the environment and the command line flows in. Typed
- * options and a list of all faults flow out.
- */
-@NullMarked
-package dev.bourse.shared.config;
-
-import org.jspecify.annotations.NullMarked;

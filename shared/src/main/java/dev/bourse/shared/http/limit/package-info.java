@@ -1,8 +1,0 @@
-/**
- * Limits for clients: token buckets by key and address, address rules, and connection counts. Addresses and times flow
- * in. A decision or a time to wait flows out.
- */
-@NullMarked
-package dev.bourse.shared.http.limit;
-
-import org.jspecify.annotations.NullMarked;

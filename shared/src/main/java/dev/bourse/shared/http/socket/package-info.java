@@ -1,8 +1,0 @@
-/**
- * The WebSocket layer of all APIs. Messages of clients flow in and are checked against the contract. Answers, problem
- * details and live data flow out, as fast as each client reads.
- */
-@NullMarked
-package dev.bourse.shared.http.socket;
-
-import org.jspecify.annotations.NullMarked;

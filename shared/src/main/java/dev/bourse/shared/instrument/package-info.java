@@ -1,8 +1,0 @@
-/**
- * Instruments, their universe, and scaled decimal numbers. Text from files and feeds flows in. Instruments and exact
- * longs flow out.
- */
-@NullMarked
-package dev.bourse.shared.instrument;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Starts and stops a process. Command line arguments flow in. A running process flows out, or one line for each fault.
- */
-@NullMarked
-package dev.bourse.shared.launch;
-
-import org.jspecify.annotations.NullMarked;

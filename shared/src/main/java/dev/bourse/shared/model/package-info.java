@@ -1,8 +1,0 @@
-/**
- * The interfaces of trained models, so that groups can use a model without knowing its file format. Rows of numbers
- * flow in, classes flow out.
- */
-@NullMarked
-package dev.bourse.shared.model;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Assigns instruments to partitions, and partitions to members. Pure functions without access to the cluster. */
-@NullMarked
-package dev.bourse.shared.partition;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The connection to Redis, which reconnects by itself. Commands flow in, answers and messages flow out. All calls fail
- * at once while Redis is unavailable.
- */
-@NullMarked
-package dev.bourse.shared.redis;
-
-import org.jspecify.annotations.NullMarked;

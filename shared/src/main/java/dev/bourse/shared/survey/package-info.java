@@ -1,5 +1,0 @@
-/** What a gateway asks all processes for the operator's console, and what they answer. The records are sent as JSON. */
-@NullMarked
-package dev.bourse.shared.survey;
-
-import org.jspecify.annotations.NullMarked;

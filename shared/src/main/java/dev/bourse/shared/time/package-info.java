@@ -1,5 +1,0 @@
-/** The time of day, from the system or from a test. */
-@NullMarked
-package dev.bourse.shared.time;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,24 @@
+package dev.bourse.classification.model;
+
+import dev.bourse.market.message.StateField;
+
+/** The inputs of a model as exact decimal numbers, with one row for each state. Valid only during one call. */
+public interface ModelRows {
+    /** The number of rows. */
+    int size();
+
+    /** The symbol of a row's instrument. */
+    String symbol(int row);
+
+    /** A value in units of its last decimal, or {@link StateField#ABSENT}. */
+    long value(int row, int input);
+
+    /** The decimals of a value. */
+    int decimals(int row, int input);
+
+    /** A value as the nearest float, or {@link Float#NaN} if it is absent. */
+    default float asFloat(int row, int input) {
+        long value = value(row, input);
+        return value == StateField.ABSENT ? Float.NaN : (float) (value / Math.pow(10, decimals(row, input)));
+    }
+}

@@ -1,0 +1,193 @@
+package dev.bourse.classification.onnx;
+
+import ai.onnxruntime.NodeInfo;
+import ai.onnxruntime.OnnxJavaType;
+import ai.onnxruntime.OnnxTensor;
+import ai.onnxruntime.OrtEnvironment;
+import ai.onnxruntime.OrtException;
+import ai.onnxruntime.OrtSession;
+import ai.onnxruntime.TensorInfo;
+import dev.bourse.classification.model.Model;
+import dev.bourse.classification.model.ModelRows;
+import java.nio.FloatBuffer;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A loaded ONNX model. */
+final class OnnxModel implements Model {
+    private static final double FULL_STRENGTH = 10_000;
+
+    private final OrtEnvironment environment;
+    private final OrtSession session;
+    private final Map<String, String> properties;
+    private final List<String> tensors;
+    private final List<String> inputs;
+    private final List<String> classes;
+    private final Optional<String> labels;
+    private final Optional<String> scores;
+
+    private OnnxModel(OrtEnvironment environment, OrtSession session) throws OrtException {
+        this.environment = environment;
+        this.session = session;
+        this.properties = session.getMetadata().getCustomMetadata();
+        this.tensors = List.copyOf(session.getInputInfo().keySet());
+        this.inputs = properties.containsKey("inputs") ? names("inputs") : tensors;
+        this.classes = names("classes");
+        this.labels = output(session, OnnxJavaType.INT64, OnnxJavaType.STRING);
+        this.scores = output(session, OnnxJavaType.FLOAT);
+    }
+
+    /** @throws IllegalArgumentException if the model does not follow the conventions */
+    static OnnxModel of(OrtEnvironment environment, OrtSession session) throws OrtException {
+        OnnxModel model = new OnnxModel(environment, session);
+        for (NodeInfo input : session.getInputInfo().values()) {
+            if (!isTensor(input, OnnxJavaType.FLOAT)) {
+                throw new IllegalArgumentException("the input '" + input.getName() + "' is " + input.getInfo()
+                        + ", allowed are tensors of 32-bit floats");
+            }
+        }
+        if (model.tensors.size() > 1 && model.properties.containsKey("inputs")) {
+            throw new IllegalArgumentException("the model has " + model.tensors.size()
+                    + " inputs and the property 'inputs', allowed is the property with a single input");
+        }
+        if (model.classes.size() < 2) {
+            throw new IllegalArgumentException(
+                    "the property 'classes' is missing, allowed are two or more names with commas between them");
+        }
+        if (model.labels.isEmpty() && model.scores.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "no output has classes or scores, allowed are tensors of whole numbers, texts or 32-bit floats");
+        }
+        return model;
+    }
+
+    private List<String> names(String property) {
+        return Arrays.stream(properties.getOrDefault(property, "").split(","))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
+    private static Optional<String> output(OrtSession session, OnnxJavaType... types) throws OrtException {
+        return session.getOutputInfo().values().stream()
+                .filter(output -> isTensor(output, types))
+                .map(NodeInfo::getName)
+                .findFirst();
+    }
+
+    private static boolean isTensor(NodeInfo node, OnnxJavaType... types) {
+        return node.getInfo() instanceof TensorInfo tensor
+                && Arrays.asList(types).contains(tensor.type);
+    }
+
+    @Override
+    public List<String> inputs() {
+        return inputs;
+    }
+
+    @Override
+    public List<String> classes() {
+        return classes;
+    }
+
+    @Override
+    public Map<String, String> properties() {
+        return properties;
+    }
+
+    @Override
+    public void classify(ModelRows rows, int[] found, long[] strengths) {
+        Map<String, OnnxTensor> given = new HashMap<>();
+        try {
+            addTensors(rows, given);
+            try (OrtSession.Result result = session.run(given)) {
+                float[] all = scores.isPresent() ? floats(result, scores.get()) : new float[0];
+                if (labels.isPresent()) {
+                    readLabels(result.get(labels.get()).orElseThrow().getValue(), found);
+                } else {
+                    readHighest(all, found);
+                }
+                readScores(all, found, strengths);
+            }
+        } catch (OrtException failed) {
+            throw new IllegalStateException("the model failed: " + failed.getMessage(), failed);
+        } finally {
+            given.values().forEach(OnnxTensor::close);
+        }
+    }
+
+    /** One tensor with all columns, or one for each column. */
+    private void addTensors(ModelRows rows, Map<String, OnnxTensor> given) throws OrtException {
+        int columns = inputs.size() / tensors.size();
+        for (int tensor = 0; tensor < tensors.size(); tensor++) {
+            FloatBuffer values = FloatBuffer.allocate(rows.size() * columns);
+            for (int row = 0; row < rows.size(); row++) {
+                for (int column = 0; column < columns; column++) {
+                    values.put(rows.asFloat(row, tensor + column));
+                }
+            }
+            long[] shape = {rows.size(), columns};
+            given.put(tensors.get(tensor), OnnxTensor.createTensor(environment, values.flip(), shape));
+        }
+    }
+
+    private static float[] floats(OrtSession.Result result, String output) {
+        FloatBuffer buffer = ((OnnxTensor) result.get(output).orElseThrow()).getFloatBuffer();
+        float[] all = new float[buffer.remaining()];
+        buffer.get(all);
+        return all;
+    }
+
+    private void readLabels(Object labelled, int[] found) {
+        for (int row = 0; row < found.length; row++) {
+            found[row] = switch (labelled) {
+                case long[] numbers -> Math.clamp(numbers[row], -1, classes.size());
+                case String[] names -> classes.indexOf(names[row]);
+                default -> throw new IllegalStateException("the output with the classes has more than one dimension");
+            };
+            if (found[row] < 0 || found[row] >= classes.size()) {
+                throw new IllegalStateException(
+                        "the model gave a class that is not in its property 'classes', " + String.join(", ", classes));
+            }
+        }
+    }
+
+    private void readHighest(float[] all, int[] found) {
+        if (all.length != found.length * classes.size()) {
+            throw new IllegalStateException("the output has " + all.length + " scores for " + found.length
+                    + " rows, needed is one for each of the " + classes.size() + " classes");
+        }
+        for (int row = 0; row < found.length; row++) {
+            int first = row * classes.size();
+            int best = 0;
+            for (int each = 1; each < classes.size(); each++) {
+                best = all[first + each] > all[first + best] ? each : best;
+            }
+            found[row] = best;
+        }
+    }
+
+    /** The output has a score for each class, or one score for each row. */
+    private void readScores(float[] all, int[] found, long[] strengths) {
+        int columns = found.length == 0 ? 0 : all.length / found.length;
+        for (int row = 0; row < found.length; row++) {
+            if (columns == classes.size()) {
+                strengths[row] = Math.round(FULL_STRENGTH * all[row * columns + found[row]]);
+            } else {
+                strengths[row] = columns == 1 ? Math.round(FULL_STRENGTH * all[row]) : 0;
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            session.close();
+        } catch (OrtException failed) {
+            throw new IllegalStateException("the model cannot be closed: " + failed.getMessage(), failed);
+        }
+    }
+}
