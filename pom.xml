@@ -20,7 +20,7 @@
     <module>shared/database</module>
     <module>shared/tables</module>
     <module>clients/java</module>
-    <module>chaos/venues</module>
+    <module>tools/chaos/venues</module>
     <module>verticles/data</module>
     <module>verticles/state</module>
     <module>verticles/classification</module>
@@ -30,17 +30,17 @@
     <module>verticles/exchange/client</module>
     <module>verticles/exchange/node</module>
     <module>verticles/marketdata</module>
-    <module>verticles/analytics</module>
     <module>verticles/gateway</module>
     <module>verticles/fix</module>
     <module>verticles/reporting</module>
     <module>verticles/history</module>
-    <module>backtest</module>
+    <module>tools/simulation</module>
     <module>verticles/standalone</module>
-    <module>chaos</module>
-    <module>bench</module>
+    <module>tools/cli</module>
+    <module>tools/chaos</module>
+    <module>tools/bench</module>
     <module>build/lint</module>
-    <module>checks</module>
+    <module>tools/checks</module>
   </modules>
 
   <properties>
@@ -140,10 +140,11 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-platform</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-platform</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-market</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-servers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-database</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-tables</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-backtest</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-data</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-state</artifactId><version>${project.version}</version></dependency>
@@ -155,7 +156,6 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-exchange-client</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-exchange-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-marketdata</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-analytics</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-fix</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-reporting</artifactId><version>${project.version}</version></dependency>

@@ -66,10 +66,6 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-analytics</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.bourse</groupId>
       <artifactId>bourse-fix</artifactId>
     </dependency>
     <dependency>
@@ -79,10 +75,6 @@
     <dependency>
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-history</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.bourse</groupId>
-      <artifactId>bourse-backtest</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>

@@ -1,6 +1,5 @@
 package dev.bourse.standalone.trading;
 
-import dev.bourse.analytics.AnalyticsGroup;
 import dev.bourse.data.feed.ExchangeFeed;
 import dev.bourse.data.feed.Feed;
 import dev.bourse.exchange.ExchangeGroup;
@@ -19,6 +18,7 @@ import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.launch.Group;
 import dev.bourse.reporting.ReportingGroup;
+import dev.bourse.reporting.live.AnalyticsGroup;
 import dev.bourse.standalone.participants.ParticipantsGroup;
 import dev.bourse.standalone.services.SimulatedServicesGroup;
 import dev.bourse.web.WebGroup;

@@ -1,8 +1,0 @@
-/**
- * Trades the signals of an engine in a recorded market. Ticks and signals flow into
- * {@link dev.bourse.backtest.Backtest} in the order of time. Fills, equity and measures flow out.
- */
-@NullMarked
-package dev.bourse.backtest;
-
-import org.jspecify.annotations.NullMarked;

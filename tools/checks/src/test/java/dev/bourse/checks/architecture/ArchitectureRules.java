@@ -1,0 +1,306 @@
+package dev.bourse.checks.architecture;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.accessTargetWhere;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.lang.ArchRule;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.Timer;
+import java.util.function.Predicate;
+
+/** The rules of the architecture for any root package. So the tests can also apply them to packages with violations. */
+final class ArchitectureRules {
+    private static final String[] FRAMEWORKS = {
+        "io.vertx..",
+        "com.hazelcast..",
+        "io.aeron..",
+        "io.netty..",
+        "io.micrometer..",
+        "org.slf4j..",
+        "ch.qos.logback.."
+    };
+    private static final String[] INPUT_AND_OUTPUT = {
+        "java.io..", "java.nio.file..", "java.nio.channels..", "java.net..", "java.net.http.."
+    };
+    /** Allowed types in forbidden packages, because they start no thread and open no file or connection. */
+    private static final Set<String> ALLOWED = Set.of(
+            "java.util.concurrent.TimeUnit",
+            "java.io.IOException",
+            // The payload of an engine, which the caller opens.
+            "java.io.InputStream",
+            "java.io.UncheckedIOException",
+            "java.io.Serializable",
+            "java.io.ObjectInputFilter",
+            // Parsed only from numeric addresses, without a lookup.
+            "java.net.InetAddress",
+            "java.net.UnknownHostException");
+    /** Types whose random number generator only returns a given seed. */
+    private static final Set<String> SEEDED = Set.of("dev.bourse.platform.access.SigningKey");
+
+    /** The groups of processes. Each may depend on {@code platform}, but not on another group. */
+    private static final List<String> GROUPS = List.of(
+            "data",
+            "state",
+            "classification",
+            "web",
+            "exchange",
+            "gateway",
+            "marketdata",
+            "reporting",
+            "history",
+            "fix");
+
+    /** The groups that send commands to the exchange or read its outputs. They may depend on its client. */
+    private static final Set<String> CLIENTS =
+            Set.of("data", "gateway", "marketdata", "reporting", "history", "fix");
+
+    /**
+     * The packages of the exchange's module core. {@link #EXCHANGE_CLIENT} has those of its client. All others belong
+     * to its node.
+     */
+    private static final List<String> EXCHANGE_CORE = List.of(
+            "account",
+            "core",
+            "envelope",
+            "matching",
+            "message",
+            "order",
+            "protocol",
+            "risk",
+            "session",
+            "simulation",
+            "snapshot",
+            "state");
+
+    private static final List<String> EXCHANGE_CLIENT =
+            List.of("access", "book", "client", "follow", "journal", "output", "request");
+
+    private final String root;
+    private final DescribedPredicate<JavaClass> core;
+
+    /**
+     * @param root the root package
+     * @param isWiring whether a package below the root is wiring. All others are core.
+     * @param wiringTypes full names of types in core packages that are wiring
+     */
+    ArchitectureRules(String root, Predicate<String> isWiring, Collection<String> wiringTypes) {
+        this.root = root;
+        this.core = DescribedPredicate.describe(
+                "core",
+                type -> type.getPackageName().startsWith(root + ".")
+                        && !isWiring.test(type.getPackageName().substring(root.length() + 1))
+                        && !wiringTypes.contains(outermost(type)));
+    }
+
+    private static String outermost(JavaClass type) {
+        String name = type.getName();
+        int nested = name.indexOf('$');
+        return nested < 0 ? name : name.substring(0, nested);
+    }
+
+    ArchRule coreUsesNoFramework() {
+        return noClasses()
+                .that(core)
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(FRAMEWORKS))
+                .because("core code is plain Java, and verticles do the wiring");
+    }
+
+    ArchRule coreDoesNoInputOrOutput() {
+        return noClasses()
+                .that(core)
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(INPUT_AND_OUTPUT).and(not(allowedTypes())))
+                .because("core code only computes values from values");
+    }
+
+    ArchRule coreUsesNoThreads() {
+        DescribedPredicate<JavaClass> threads = resideInAPackage("java.util.concurrent..")
+                .or(belongToAnyOf(Thread.class, ThreadLocal.class, Timer.class, Process.class))
+                .and(not(allowedTypes()));
+        return noClasses()
+                .that(core)
+                .should()
+                .dependOnClassesThat(threads)
+                .because("core code runs on the thread of its caller");
+    }
+
+    ArchRule coreReadsNoClock() {
+        return noClasses()
+                .that(core)
+                .should(accessTargetWhere(ForbiddenCalls.READ_A_CLOCK))
+                .because("the caller passes the time");
+    }
+
+    ArchRule coreDrawsNoRandomNumber() {
+        return noClasses()
+                .that(core)
+                .and(DescribedPredicate.describe("draw without a seed", type -> !SEEDED.contains(outermost(type))))
+                .should(accessTargetWhere(ForbiddenCalls.DRAW_A_RANDOM_NUMBER))
+                .because("the same input must give the same output");
+    }
+
+    ArchRule coreDependsOnCoreOnly() {
+        return noClasses()
+                .that(core)
+                .should()
+                .dependOnClassesThat(resideInAPackage(root + "..").and(not(core)))
+                .because("wiring depends on core code, and not the reverse");
+    }
+
+    ArchRule timeOfDayComesFromTheClock(String... clocks) {
+        return noClasses()
+                .that(resideInAPackage(root + ".."))
+                .and(DescribedPredicate.describe(
+                        "are no clock", type -> !List.of(clocks).contains(outermost(type))))
+                .should(accessTargetWhere(ForbiddenCalls.READ_THE_TIME_OF_DAY))
+                .because("a clock is a parameter, so that a test can use its own");
+    }
+
+    ArchRule onlyChildProcessStartsProcesses() {
+        return noClasses()
+                .that()
+                .doNotHaveFullyQualifiedName(root + ".platform.process.ChildProcess")
+                .should(accessTargetWhere(ForbiddenCalls.START_A_PROCESS))
+                .because("all child processes start in one way");
+    }
+
+    ArchRule noCodeSleeps() {
+        return noClasses()
+                .that(resideInAPackage(root + ".."))
+                .should(accessTargetWhere(ForbiddenCalls.SLEEP))
+                .because("code waits for an event or uses a timer");
+    }
+
+    ArchRule noCodeReadsAPendingFuture() {
+        return noClasses()
+                .that(resideInAPackage(root + ".."))
+                .should(accessTargetWhere(ForbiddenCalls.READ_A_FUTURE_OUTSIDE_OF_A_HANDLER))
+                .because("a future has no result before its handler runs");
+    }
+
+    ArchRule noCodeBlocksForAFuture(String... allowed) {
+        return noClasses()
+                .that(resideInAPackage(root + ".."))
+                .and(DescribedPredicate.describe(
+                        "may not block", type -> !List.of(allowed).contains(outermost(type))))
+                .should(accessTargetWhere(ForbiddenCalls.BLOCK_FOR_A_FUTURE))
+                .because("an event loop must never block");
+    }
+
+    ArchRule verticlesAreInWiringPackages() {
+        return noClasses()
+                .that(core)
+                .should()
+                .beAssignableTo("io.vertx.core.Deployable")
+                .because("a verticle has no logic of its own");
+    }
+
+    ArchRule largeRecordsAreBuiltByName() {
+        return noClasses()
+                .that(resideInAPackage(root + ".."))
+                .should(accessTargetWhere(ForbiddenCalls.CONSTRUCT_A_LARGE_RECORD))
+                .because("many values in a row are easy to swap");
+    }
+
+    ArchRule noPackageCycles() {
+        return slices().matching(root + ".(**)")
+                .should()
+                .beFreeOfCycles()
+                .because("packages in a cycle cannot be understood separately");
+    }
+
+    ArchRule sharedDependsOnNoGroup() {
+        String[] all = GROUPS.stream().map(group -> root + "." + group + "..").toArray(String[]::new);
+        return noClasses()
+                .that()
+                .resideInAnyPackage(root + ".market..", root + ".platform..", root + ".launcher..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(all)
+                .orShould()
+                .dependOnClassesThat()
+                .resideInAnyPackage(root + ".standalone..", root + ".cli..", root + ".simulation..", root + ".bench..", root + ".chaos..");
+    }
+
+    /**
+     * A group depends on {@code platform}, {@code launcher}, {@code database}, {@code tables} and, for some groups, the
+     * client of the exchange. Only {@code standalone}, {@code bench} and {@code chaos} may depend on several groups.
+     */
+    ArchRule groupDependsOnSharedOnly(String group) {
+        List<String> allowed = new ArrayList<>(List.of(
+                root + "." + group + "..",
+                root + ".market..", root + ".platform..",
+                root + ".launcher..",
+                root + ".database..",
+                root + ".tables.."));
+        if (group.equals("gateway")) {
+            // The protocol that it serves.
+            allowed.add(root + ".client..");
+        }
+        if (group.equals("fix")) {
+            // FIX is a further protocol of the gateway, with its users, rights and limits.
+            allowed.add(root + ".gateway..");
+            // Its market data comes from the same model as that of the other APIs.
+            allowed.addAll(List.of(root + ".marketdata.market", root + ".marketdata.trade"));
+        }
+        if (CLIENTS.contains(group)) {
+            allowed.addAll(exchange(EXCHANGE_CORE));
+            allowed.addAll(exchange(EXCHANGE_CLIENT));
+        }
+        return classes()
+                .that()
+                .resideInAPackage(root + "." + group + "..")
+                .should()
+                .onlyDependOnClassesThat(not(resideInAPackage(root + ".."))
+                        .or(resideInAnyPackage(allowed.toArray(String[]::new)))
+                        .as("are not of another group"))
+                .because("groups communicate by messages");
+    }
+
+    ArchRule exchangeCoreDependsOnNeitherClientNorNode() {
+        return exchangeModuleDependsOn(exchange(EXCHANGE_CORE), exchange(EXCHANGE_CORE));
+    }
+
+    ArchRule exchangeClientDependsOnNoNode() {
+        List<String> allowed = new ArrayList<>(exchange(EXCHANGE_CORE));
+        allowed.addAll(exchange(EXCHANGE_CLIENT));
+        return exchangeModuleDependsOn(exchange(EXCHANGE_CLIENT), allowed);
+    }
+
+    private ArchRule exchangeModuleDependsOn(List<String> module, List<String> allowed) {
+        return noClasses()
+                .that()
+                .resideInAnyPackage(module.toArray(String[]::new))
+                .should()
+                .dependOnClassesThat(resideInAPackage(root + ".exchange..")
+                        .and(not(resideInAnyPackage(allowed.toArray(String[]::new)))))
+                .because("core depends on no other module, and client only on core");
+    }
+
+    private List<String> exchange(List<String> packages) {
+        return packages.stream().map(name -> root + ".exchange." + name).toList();
+    }
+
+    static List<String> groups() {
+        return GROUPS;
+    }
+
+    private static DescribedPredicate<JavaClass> allowedTypes() {
+        return DescribedPredicate.describe(
+                "allowed",
+                type -> ALLOWED.contains(type.getName())
+                        || type.getPackageName().equals("java.util.concurrent.atomic"));
+    }
+}

@@ -1,0 +1,168 @@
+package dev.bourse.checks.architecture;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The list of wiring packages, which may use Vert.x, Hazelcast, files, threads and clocks. Every other package is core
+ * code in plain Java. So the stricter rules apply to a new package until it is added here.
+ */
+final class Packages {
+    /** Packages below {@code dev.bourse}. Two dots at the end include all packages below. */
+    static final List<String> WIRING = List.of(
+            // Programs for the command line.
+            "bench..",
+            "chaos..",
+            "cli..",
+            "launcher",
+            "style",
+            "jars",
+            "standalone..",
+            "exchange",
+            "exchange.access",
+            "exchange.archive",
+            "exchange.commandfile",
+            "exchange.replay",
+            "exchange.sequencer",
+            "exchange.client",
+            "exchange.journal",
+            "exchange.output",
+            "exchange.request",
+            // Writes snapshots to files on a thread of its own.
+            "exchange.follow",
+            "client",
+            "database",
+            "tables",
+            // Starts other servers as child processes.
+            "servers",
+            // Sockets, files, the cluster and the process itself.
+            "platform.bus",
+            "platform.cache",
+            "platform.cluster..",
+            "platform.config",
+            "platform.config.store",
+            "platform.file",
+            "platform.launch",
+            "platform.management",
+            "platform.http",
+            "platform.http.socket",
+            "platform.process",
+            "platform.redis",
+            "platform.telemetry",
+            "platform.time",
+            "data",
+            "data.feed",
+            "data.file",
+            "data.universe",
+            "data.vendor",
+            "state",
+            "classification",
+            "classification.log",
+            "classification.python",
+            "classification.registry",
+            "classification.serving",
+            "classification.onnx",
+            "reporting.live",
+            "reporting.live.rest",
+            "history",
+            // DuckDB and files, on worker threads.
+            "history.query",
+            "history.storage",
+            "reporting",
+            "reporting.query",
+            "reporting.rest",
+            "reporting.storage",
+            "marketdata",
+            "marketdata.multicast",
+            "marketdata.outputs",
+            "marketdata.reader",
+            "marketdata.rest",
+            "marketdata.socket",
+            "web",
+            "web.bridge",
+            "web.chat",
+            "web.news",
+            "web.observe",
+            "web.proxy",
+            "web.rest",
+            "web.site",
+            "web.stream",
+            "fix",
+            "fix.session",
+            "fix.store",
+            "gateway",
+            "gateway.binary",
+            "gateway.service",
+            "gateway.inprocess",
+            "gateway.storage",
+            "gateway.link",
+            "gateway.port",
+            "gateway.rest",
+            "gateway.routing",
+            "gateway.socket");
+
+    /** Wiring types in core packages, each with its reason. */
+    static final Set<String> WIRING_IN_CORE = Set.of(
+            // Feeds on several threads read and add symbols.
+            "dev.bourse.data.record.LocalInstruments",
+            // They open payloads, which core code then reads.
+            "dev.bourse.classification.payload.ConfiguredPayloads",
+            "dev.bourse.classification.payload.EngineLoader",
+            // It opens the file of a model.
+            "dev.bourse.classification.model.ModelFormat");
+
+    /** The only types that may read the time of day. */
+    static final String[] CLOCKS = {"dev.bourse.platform.time.Clock"};
+
+    /** Types that may block, because they do so on a thread of their own. */
+    static final String[] MAY_BLOCK = {
+        // The main thread and the shutdown hook.
+        "dev.bourse.platform.launch.Application",
+        // The cluster's event loop at the start of a group, while another thread creates the group's own Vert.x.
+        // To create it here would take as long.
+        "dev.bourse.platform.launch.DedicatedVertx",
+        // The main thread, before the process has event loops, and the tests.
+        "dev.bourse.servers.ServerProcess",
+        // A separate thread that ends the membership, because the threads of Vert.x end with it.
+        "dev.bourse.platform.cluster.Membership",
+        // Hazelcast's thread for migrations, which blocks for the data, too.
+        "dev.bourse.platform.cluster.member.MigrationDelay",
+        // The main thread of a command.
+        "dev.bourse.cli.configure.ConfigCommand",
+        // The main thread and the shutdown hook of the supervisor.
+        "dev.bourse.cli.supervise.SuperviseCommand",
+        // The main thread of a command.
+        "dev.bourse.classification.registry.EngineCommand",
+        // The main thread of the failure suite.
+        "dev.bourse.chaos.ScenarioRun",
+        "dev.bourse.chaos.Observer",
+        "dev.bourse.chaos.ReplayedVenues",
+        // The thread that reads a file, which cannot continue without the instrument.
+        "dev.bourse.data.feed.RegistryInstruments",
+        // The main thread of a command, while the previous states are classified.
+        "dev.bourse.cli.analyse.BatchRelay",
+        // The thread that reads files, which is the main thread of a command or one of the feed's own.
+        "dev.bourse.data.file.Prefetcher",
+        // The main thread of a benchmark.
+        "dev.bourse.bench.pipeline.PipelineRun",
+        "dev.bourse.bench.cluster.BareBridge",
+        "dev.bourse.bench.cluster.Pause",
+        "dev.bourse.bench.reporting.ReportingBench",
+        "dev.bourse.bench.gateway.MeasuredServer",
+    };
+
+    private Packages() {}
+
+    static boolean isWiring(String name) {
+        return WIRING.stream().anyMatch(wiring -> covers(wiring, name));
+    }
+
+    /** Whether an entry such as {@code platform.bus} or {@code bench..} includes a package. */
+    static boolean covers(String entry, String name) {
+        if (!entry.endsWith("..")) {
+            return entry.equals(name);
+        }
+        String stem = entry.substring(0, entry.length() - 2);
+        return name.equals(stem) || name.startsWith(stem + ".");
+    }
+}

@@ -1,0 +1,132 @@
+package dev.bourse.cli.analyse;
+
+import dev.bourse.classification.engine.Engine;
+import dev.bourse.classification.engine.StateView;
+import dev.bourse.classification.evaluation.ReplayedEngines;
+import dev.bourse.data.file.Recording;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Signal;
+import dev.bourse.platform.partition.Partitions;
+import dev.bourse.state.instrument.InstrumentState;
+import dev.bourse.state.instrument.StateRules;
+import dev.bourse.tables.TableFormat;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies ticks in the order of their time to the state and classification engines, and writes the results. The state
+ * of an instrument is written at the first tick of each later minute, and at the end. Not thread-safe.
+ */
+final class Analysis implements StateReplay.Listener, AutoCloseable {
+    private static final long MINUTE = 60_000;
+
+    private final Recording recording;
+    private final StateRules rules;
+    private final StateReplay states;
+    private final ClassifierThread classifier;
+    private final @Nullable ReplayedEngines batched;
+    private final long[] record;
+    private final BarsTable barsTable;
+    private final StatesTable statesTable;
+    private final SignalsTable signalsTable;
+    private final long[] minuteEnds;
+
+    /** Number of rows written and of inexact cancels, and the reason for each derived topic without a value. */
+    record Result(long bars, long states, long signals, long estimates, Map<String, String> undefined) {}
+
+    /** @param recording has the instruments and their splits */
+    Analysis(
+            Path directory,
+            TableFormat format,
+            Partitions partitions,
+            AnalysisOptions options,
+            NamedEngines named,
+            Recording recording)
+            throws IOException {
+        this.recording = recording;
+        this.rules = options.rules();
+        this.states = new StateReplay(partitions, options, named, recording.universe(), this);
+        this.batched = named.direct().isPresent() ? null : named.replay(states, this::writeSignal);
+        List<Engine> engines = named.direct().orElse(List.of());
+        engines.forEach(engine -> engine.require(rules.layout()));
+        this.minuteEnds = new long[states.universe().nextId()];
+        this.record = new long[rules.layout().stride()];
+        this.barsTable = new BarsTable(directory, format, rules.bars());
+        this.statesTable = new StatesTable(directory, format, rules.layout());
+        this.signalsTable = new SignalsTable(directory, format, engines);
+        this.classifier = new ClassifierThread(engines, rules.layout(), signalsTable);
+    }
+
+    /** Applies all ticks of the recording. */
+    Result run() throws IOException {
+        // On two processors, a third thread would interrupt this one, which has the most work.
+        recording.replay(tick -> states.apply(tick, recording), classifier.thread());
+        return finish();
+    }
+
+    @Override
+    public void before(InstrumentState state, long time) {
+        int id = state.instrument().id();
+        if (time >= minuteEnds[id]) {
+            writeState(state);
+            minuteEnds[id] = Math.floorDiv(time, MINUTE) * MINUTE + MINUTE;
+        }
+    }
+
+    @Override
+    public void changed(Instrument instrument, long[] state) {
+        if (batched == null) {
+            classifier.add(instrument, state);
+        } else {
+            batched.add(instrument, state);
+        }
+    }
+
+    private void writeSignal(Signal signal, StateView state) {
+        signalsTable.write(states.universe().byId(signal.instrument()).orElseThrow(), signal, state);
+    }
+
+    /** Writes the last states and the remaining bars, sorted by symbol. */
+    private Result finish() {
+        Map<String, String> undefined = states.finish();
+        if (batched != null) {
+            batched.flush();
+        }
+        List<InstrumentState> all = states.states();
+        all.forEach(this::writeState);
+        all.forEach(state -> state.bars().forEach(barsTable));
+        classifier.finish();
+        return new Result(barsTable.rows(), statesTable.rows(), signalsTable.rows(), states.estimates(), undefined);
+    }
+
+    @Override
+    public void added(InstrumentState state) {
+        Instrument instrument = state.instrument();
+        state.bars()
+                .onEviction(new LaterSplits(
+                        state,
+                        Instrument.isDerived(instrument.symbol()) ? List.of() : recording.splits(instrument),
+                        rules.bars().indicators(),
+                        barsTable));
+    }
+
+    private void writeState(InstrumentState state) {
+        if (state.hasTicks()) {
+            state.write(record, 0);
+            statesTable.write(state.instrument(), record);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (barsTable;
+                statesTable;
+                signalsTable;
+                classifier) {
+            // The statement closes all files, even if one of them fails.
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package dev.bourse.cli.analyse;
+
+import dev.bourse.data.record.TickSink;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.state.derived.ClosingPrices;
+import dev.bourse.state.derived.DerivedTopics;
+import dev.bourse.state.derived.TopicCalculator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** The ticks of derived topics between those of a file. The index alone is only computed if it is needed. */
+final class DerivedTicks {
+    private final DerivedTopics topics;
+    private final List<String> symbols;
+    private final int firstId;
+    private final List<ClosingPrices> closes;
+    private final TickSink sink;
+    private final TopicCalculator calculator;
+    private final Map<String, String> reasons = new TreeMap<>();
+    private final Set<String> published = new HashSet<>();
+    private long intervalEnd = Long.MAX_VALUE;
+
+    /** @param universe the instruments of the file. The topics get the ids after them */
+    DerivedTicks(
+            DerivedTopics topics,
+            boolean needsIndex,
+            TradingCalendar calendar,
+            Universe universe,
+            List<ClosingPrices> closes,
+            TickSink sink) {
+        this.topics = topics;
+        this.symbols = needsIndex || topics.symbols().size() > 1 ? topics.symbols() : List.of();
+        this.firstId =
+                universe.instruments().stream().mapToInt(Instrument::id).max().orElse(0) + 1;
+        this.closes = closes;
+        this.sink = sink;
+        this.calculator = new TopicCalculator(calendar, reasons::put);
+        if (!symbols.isEmpty()) {
+            closes.forEach(partition -> partition.interval(topics.intervalMillis()));
+            intervalEnd = Long.MIN_VALUE;
+        }
+    }
+
+    List<Instrument> instruments() {
+        return IntStream.range(0, symbols.size())
+                .mapToObj(index -> DerivedTopics.instrument(symbols.get(index)).withId(firstId + index))
+                .toList();
+    }
+
+    /** The file has reached this time. Passes on the ticks of the intervals that have ended. */
+    void advance(long time) {
+        if (time >= intervalEnd) {
+            intervalEnd = (Math.floorDiv(time, topics.intervalMillis()) + 1) * topics.intervalMillis();
+            publishUntil(time);
+        }
+    }
+
+    /** Ends the last interval. Returns the topics that never had a value, each with the reason. */
+    Map<String, String> finish() {
+        publishUntil(intervalEnd);
+        reasons.keySet().removeAll(published);
+        return reasons;
+    }
+
+    private void publishUntil(long time) {
+        for (TopicCalculator.DerivedTick tick : calculator.calculateUntil(time, topics, closes)) {
+            published.add(tick.symbol());
+            sink.tick(firstId + symbols.indexOf(tick.symbol()), tick.time(), tick.price(), 0, tick.flags());
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package dev.bourse.cli.analyse;
+
+import dev.bourse.data.file.FileOptions;
+import dev.bourse.data.file.ReadListener;
+import dev.bourse.data.file.Recording;
+import dev.bourse.data.record.LocalInstruments;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.platform.config.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The files of a command, and the options that say how to read them. The options are the settings of the file feed. */
+public final class InputFiles {
+    private static final long LARGE_BYTES = 1_000_000;
+
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "1..*",
+            description = "files or folders with trades, quotes or bars: CSV, JSON, Parquet or ITCH 5.0,"
+                    + " also in gz, zst or zip")
+    private List<Path> paths = List.of();
+
+    @Option(
+            names = "--columns",
+            paramLabel = "ROLE=COLUMN,...",
+            description = "columns by name or number, such as time=ts,price=p,size=3 (by their usual names)")
+    private @Nullable String columns;
+
+    @Option(names = "--symbol", description = "symbol of rows that have none (from the file's name)")
+    private @Nullable String symbol;
+
+    @Option(names = "--zone", description = "zone of times that have none, such as America/New_York (UTC)")
+    private @Nullable String zone;
+
+    @Option(names = "--date", description = "date of rows that have only a time of day (from the file's name)")
+    private @Nullable String date;
+
+    @Option(names = "--time-unit", paramLabel = "s|ms|us|ns", description = "unit of times that are numbers")
+    private @Nullable String timeUnit;
+
+    @Option(names = "--date-order", paramLabel = "dmy|mdy", description = "order in dates such as 03/04/2025")
+    private @Nullable String dateOrder;
+
+    @Option(names = "--decimal-mark", paramLabel = "point|comma", description = "character before the decimals")
+    private @Nullable String decimalMark;
+
+    @Option(
+            names = "--price-decimals",
+            paramLabel = "N",
+            description = "decimals of all prices. Prices with more are rejected (those that each symbol needs)")
+    private @Nullable String priceDecimals;
+
+    @Option(names = "--size-decimals", paramLabel = "N", description = "decimals of sizes, in the same way")
+    private @Nullable String sizeDecimals;
+
+    /**
+     * Reads all files.
+     *
+     * @param settings the other settings of the command, of which the calendar counts here
+     * @throws IllegalArgumentException if an option is invalid
+     * @throws IOException if a file is damaged or not understood
+     */
+    public Recording read(Map<String, String> settings, ReadListener listener) throws IOException {
+        return Recording.read(paths, options(settings), new LocalInstruments(Universe.EMPTY, true), listener);
+    }
+
+    /** Reads the first ticks without a report. Empty unless the first file is large and needs no unpacking. */
+    Optional<Recording> sample(Map<String, String> settings, int ticks) throws IOException {
+        Path first = paths.getFirst();
+        if (ticks <= 0
+                || !Files.isRegularFile(first)
+                || Files.size(first) <= LARGE_BYTES
+                || first.toString().endsWith(".zip")) {
+            return Optional.empty();
+        }
+        return Optional.of(Recording.read(
+                List.of(first),
+                options(settings).first(ticks),
+                new LocalInstruments(Universe.EMPTY, true),
+                ReadListener.NONE));
+    }
+
+    private FileOptions options(Map<String, String> settings) {
+        Map<String, String> all = new HashMap<>(settings);
+        all.keySet().retainAll(Set.of("calendar"));
+        put(all, "columns", columns);
+        put(all, "symbol", symbol);
+        put(all, "zone", zone);
+        put(all, "date", date);
+        put(all, "time-unit", timeUnit);
+        put(all, "date-order", dateOrder);
+        put(all, "decimal-mark", decimalMark);
+        put(all, "price-decimals", priceDecimals);
+        put(all, "size-decimals", sizeDecimals);
+        Settings parsed = Settings.of(all);
+        FileOptions options = FileOptions.from(parsed);
+        if (!parsed.faults().isEmpty()) {
+            throw new IllegalArgumentException(
+                    String.join("; ", parsed.faults()).replace(FileOptions.PREFIX, "--"));
+        }
+        return options;
+    }
+
+    /**
+     * Makes sure that results are not read as ticks.
+     *
+     * @throws IllegalArgumentException if the folder is one of the input, or inside one
+     */
+    public void checkOutput(Path directory) {
+        if (Files.isRegularFile(directory)) {
+            throw new IllegalArgumentException("--out: '" + directory + "' is not allowed, allowed is a folder");
+        }
+        Path output = directory.toAbsolutePath().normalize();
+        for (Path path : paths) {
+            Path input = path.toAbsolutePath().normalize();
+            boolean replaced = output.equals(input.getParent())
+                    && String.valueOf(input.getFileName())
+                            .matches("(bars|states|signals|rejects|trades)\\.(csv|parquet)");
+            if (replaced || output.startsWith(input)) {
+                throw new IllegalArgumentException(
+                        "--out: '" + directory + "' is not allowed, allowed is a folder apart from " + path);
+            }
+        }
+    }
+
+    /** The files and folders as the user has named them. */
+    public List<Path> paths() {
+        return paths;
+    }
+
+    private static void put(Map<String, String> settings, String option, @Nullable String value) {
+        if (value != null) {
+            settings.put(FileOptions.PREFIX + option, value);
+        }
+    }
+}

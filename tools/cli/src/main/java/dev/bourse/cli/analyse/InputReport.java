@@ -1,0 +1,92 @@
+package dev.bourse.cli.analyse;
+
+import dev.bourse.data.file.ReadListener;
+import dev.bourse.data.record.FeedReport;
+import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.data.record.Rejection;
+import dev.bourse.tables.Column;
+import dev.bourse.tables.TableFormat;
+import dev.bourse.tables.TableWriter;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Prints how the files of a command were understood, and writes each dropped row to {@code rejects.csv}. */
+public final class InputReport implements ReadListener, AutoCloseable {
+    /** The exit code of a command that has written its results without some of the rows. */
+    public static final int ROWS_DROPPED = 3;
+
+    private final PrintWriter out;
+    private final TableWriter rejects;
+    private final Map<RecordVerdict, String> examples = new EnumMap<>(RecordVerdict.class);
+
+    /** Creates the file. */
+    public InputReport(Path directory, PrintWriter out) throws IOException {
+        this.out = out;
+        this.rejects = TableFormat.CSV.create(
+                directory,
+                "rejects",
+                List.of(
+                        Column.integer("record"),
+                        Column.text("reason"),
+                        Column.text("text"),
+                        Column.text("detail"),
+                        Column.text("file")));
+    }
+
+    @Override
+    public void understood(String file, List<String> notes) {
+        out.println("read      " + file + ": " + String.join("\n          ", notes));
+        out.flush();
+    }
+
+    @Override
+    public void rejected(String file, Rejection rejection, String detail) {
+        examples.putIfAbsent(rejection.verdict(), detail.isEmpty() ? rejection.excerpt() : detail);
+        rejects.integer(rejection.number())
+                .text(rejection.verdict().label())
+                .text(rejection.excerpt())
+                .text(detail)
+                .text(file)
+                .endRow();
+    }
+
+    /**
+     * Completes the file, and prints what became of the rows. Returns the exit code, 0 or {@link #ROWS_DROPPED}.
+     *
+     * @throws IOException if there was neither a tick nor a rejected row
+     */
+    public int conclude(FeedReport report) throws IOException {
+        rejects.close();
+        out.printf(
+                Locale.ROOT,
+                "rows      %,d read, %,d accepted, %,d of other kinds, %,d rejected%n",
+                report.records(),
+                report.accepted(),
+                report.records() - report.accepted() - report.rejections(),
+                report.rejections());
+        report.notTicks()
+                .forEach((verdict, count) -> out.printf(Locale.ROOT, "          %s: %,d%n", verdict.label(), count));
+        report.rejected()
+                .forEach((verdict, count) -> out.printf(
+                        Locale.ROOT,
+                        "          %s: %,d rejected, the first: %s%n",
+                        verdict.label(),
+                        count,
+                        examples.get(verdict)));
+        out.flush();
+        if (report.accepted() + report.rejections() == 0) {
+            throw new IOException("the files have no trades, quotes or bars");
+        }
+        return report.rejections() == 0 ? 0 : ROWS_DROPPED;
+    }
+
+    @Override
+    public void close() throws IOException {
+        rejects.close();
+    }
+}

@@ -1,0 +1,131 @@
+package dev.bourse.cli.analyse;
+
+import dev.bourse.classification.ClassificationOptions;
+import dev.bourse.classification.engine.Engine;
+import dev.bourse.classification.engine.MarketEngine;
+import dev.bourse.classification.evaluation.BatchEngine;
+import dev.bourse.classification.evaluation.ReplayedEngines;
+import dev.bourse.classification.evaluation.RuleEvaluator;
+import dev.bourse.classification.payload.EngineLoader;
+import dev.bourse.classification.payload.PayloadSource;
+import dev.bourse.classification.python.PythonOptions;
+import dev.bourse.classification.registry.PayloadLoader;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.state.StateOptions;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** The engines that a command line names: Java classes by id, and programs and models by file. */
+public final class NamedEngines implements AutoCloseable {
+    private final EngineLoader loader = EngineLoader.fromClassPath();
+    private final List<Engine> classes = new ArrayList<>();
+    private final List<BatchEngine> all = new ArrayList<>();
+    private Universe instruments = Universe.EMPTY;
+
+    private NamedEngines() {}
+
+    /**
+     * Loads engines. The id of a file's engine is the file's name without its extension.
+     *
+     * @param names if there are none, the setting {@code classification.engines} applies
+     * @throws IllegalArgumentException if a setting is invalid or an engine cannot be loaded
+     */
+    public static NamedEngines load(List<String> names, AnalysisOptions options) {
+        Map<String, String> values = options.settings();
+        List<String> ids = names.stream().filter(name -> !isFile(name)).toList();
+        if (!ids.isEmpty()) {
+            values.put("classification.engines", String.join(",", ids));
+        }
+        Settings settings = Settings.of(values);
+        TradingCalendar calendar = StateOptions.from(settings).rules().calendar();
+        ClassificationOptions configured = ClassificationOptions.from(settings);
+        PythonOptions python = PythonOptions.from(settings).forOwnFile();
+        if (!settings.faults().isEmpty()) {
+            throw new IllegalArgumentException(String.join("; ", settings.faults()));
+        }
+        NamedEngines engines = new NamedEngines();
+        try {
+            for (String name : new LinkedHashSet<>(names.isEmpty() ? configured.engines() : names)) {
+                if (isFile(name)) {
+                    engines.addFile(Path.of(name), python, calendar);
+                } else {
+                    engines.addClass(name.toLowerCase(Locale.ROOT), configured.payloads(), calendar);
+                }
+            }
+            return engines;
+        } catch (IllegalArgumentException invalid) {
+            engines.close();
+            throw invalid;
+        }
+    }
+
+    private static boolean isFile(String name) {
+        return name.contains(".");
+    }
+
+    private void addClass(String id, PayloadSource payloads, TradingCalendar calendar) {
+        Engine engine = loader.load(List.of(id), payloads).getFirst().engine();
+        classes.add(engine);
+        all.add(new RuleEvaluator(engine, () -> instruments, calendar));
+    }
+
+    private void addFile(Path file, PythonOptions python, TradingCalendar calendar) {
+        if (!Files.isRegularFile(file)) {
+            throw new IllegalArgumentException(file + " is no file with an engine, check its name");
+        }
+        String id = String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", "");
+
+        all.add(new PayloadLoader(loader, () -> instruments, calendar, python, () -> {}).load(id, file));
+    }
+
+    /** The engines, if all of them can evaluate single states. That is faster than {@link #replay}. */
+    Optional<List<Engine>> direct() {
+        boolean possible = classes.size() == all.size() && classes.stream().noneMatch(MarketEngine.class::isInstance);
+        return possible ? Optional.of(classes) : Optional.empty();
+    }
+
+    /** Whether the states for the engines need their time averages. */
+    boolean readTimeAverages() {
+        return direct().map(engines -> engines.stream().anyMatch(Engine::readsTimeAverages))
+                .orElse(true);
+    }
+
+    /** The classes of all engines. */
+    public List<String> signalClasses() {
+        return all.stream().flatMap(engine -> engine.classes().stream()).toList();
+    }
+
+    /** The symbols of the other instruments that the engines need. */
+    List<String> market() {
+        return all.stream().flatMap(engine -> engine.market().stream()).toList();
+    }
+
+    /**
+     * Starts to evaluate the states of a replay.
+     *
+     * @throws IllegalArgumentException if an engine needs a column or an instrument that the replay does not have
+     */
+    public ReplayedEngines replay(StateReplay states, ReplayedEngines.Listener listener) {
+        instruments = states.universe();
+        for (String symbol : market()) {
+            if (instruments.bySymbol(symbol).isEmpty()) {
+                throw new IllegalArgumentException(
+                        "an engine needs the instrument '" + symbol + "', which is not in the files");
+            }
+        }
+        return new ReplayedEngines(all, states.layout(), listener);
+    }
+
+    @Override
+    public void close() {
+        all.forEach(BatchEngine::close);
+    }
+}

@@ -1,0 +1,140 @@
+package dev.bourse.cli.backtest;
+
+import dev.bourse.cli.analyse.AnalysisOptions;
+import dev.bourse.cli.analyse.InputFiles;
+import dev.bourse.cli.analyse.InputReport;
+import dev.bourse.cli.analyse.NamedEngines;
+import dev.bourse.cli.analyse.ResultFolder;
+import dev.bourse.data.file.Recording;
+import dev.bourse.platform.file.FileFailures;
+import dev.bourse.simulation.backtest.Backtest;
+import dev.bourse.simulation.backtest.BacktestResult;
+import dev.bourse.simulation.backtest.BacktestTerms;
+import dev.bourse.simulation.backtest.TradingStrategy;
+import dev.bourse.simulation.backtest.report.ReportPage;
+import dev.bourse.tables.TableFormat;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code bourse backtest --engine E FILE...}: trades the signals of an engine in a recorded market. */
+@Command(
+        name = "backtest",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Trades the signals of an engine in recorded files, and writes trades, equity, measures and"
+                + " report.html.")
+public final class BacktestCommand implements Callable<Integer> {
+    private static final String PAGE = "report.html";
+    private static final String LINE = "%-20s %s%n";
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Option(names = "--engine", required = true, description = "range, crossover, reversion, or a .py or .onnx file")
+    private String engine = "";
+
+    @Option(names = "--out", paramLabel = "DIR", description = "folder of the output files (result)")
+    private Path directory = Path.of("result");
+
+    @Option(names = "--format", split = ",", description = "formats of the tables: csv, parquet, arrow (csv,parquet)")
+    private Set<TableFormat> formats = EnumSet.of(TableFormat.CSV, TableFormat.PARQUET);
+
+    @Mixin
+    private final TradingOptions trading = new TradingOptions();
+
+    @Mixin
+    private final AnalysisOptions analysis = new AnalysisOptions();
+
+    @Mixin
+    private final InputFiles input = new InputFiles();
+
+    /** Runs the command. The exit codes are those of {@code analyse}. */
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new BacktestCommand()).execute(arguments));
+    }
+
+    @Override
+    public Integer call() {
+        CommandLine line = Objects.requireNonNull(spec).commandLine();
+        try (NamedEngines engines = NamedEngines.load(List.of(engine), analysis)) {
+            return run(engines, line.getOut());
+        } catch (IOException | UncheckedIOException | IllegalArgumentException | IllegalStateException failed) {
+            line.getErr().println("bourse: " + FileFailures.message(failed));
+            return 1;
+        } catch (ArithmeticException overflow) {
+            line.getErr()
+                    .println("bourse: a number does not fit (" + overflow.getMessage()
+                            + "), check --cash, --quantity, --slippage-bps, --latency and the strategy");
+            return 1;
+        }
+    }
+
+    private static void printUntraded(BacktestResult result, PrintWriter out) {
+        long untraded =
+                result.instruments().stream().filter(each -> each.orders() == 0).count();
+        if (untraded > 0) {
+            out.printf(
+                    "%nInstruments without an order: %d. They had no signal to trade, or their position is below the"
+                            + " smallest size (--size-decimals 8 allows fractions).%n",
+                    untraded);
+        }
+    }
+
+    private int run(NamedEngines engines, PrintWriter out) throws IOException {
+        BacktestTerms terms = trading.terms(analysis.rules().calendar());
+        input.checkOutput(directory);
+        try (ResultFolder results = new ResultFolder(directory);
+                InputReport report = new InputReport(results.unfinished(), out);
+                Recording recording = input.read(analysis.settings(), report)) {
+            TradingStrategy strategy = trading.strategy(
+                    engines.signalClasses(), recording.universe().size());
+            ReportPage page = new ReportPage();
+            BacktestResult result;
+            try (BacktestFiles files = new BacktestFiles(results.unfinished(), formats, page)) {
+                result = new SignalReplay(recording, analysis, engines, new Backtest(terms, strategy, files), page)
+                        .run();
+                files.write(result);
+            }
+            int code = report.conclude(recording.report());
+            Map<String, String> described = trading.describe(strategy);
+            described.put(
+                    "Files",
+                    input.paths().stream()
+                            .map(path -> String.valueOf(path.getFileName()))
+                            .collect(Collectors.joining(", ")));
+            described.putAll(new TreeMap<>(analysis.settings()));
+            String html = page.html(
+                    "Backtest of " + Path.of(engine).getFileName(),
+                    described,
+                    result,
+                    terms.calendar().zone());
+            Files.writeString(results.unfinished().resolve(PAGE), html);
+            results.publish();
+            out.println();
+            described.forEach((name, text) -> out.printf(LINE, name, text));
+            out.println();
+            result.measures().forEach((measure, value) -> out.printf(LINE, measure.label(), measure.format(value)));
+            printUntraded(result, out);
+            out.printf("%nThe charts are in %s, and the tables beside it.%n", directory.resolve(PAGE));
+            return code;
+        }
+    }
+}

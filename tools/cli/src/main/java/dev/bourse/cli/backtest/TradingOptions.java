@@ -1,0 +1,175 @@
+package dev.bourse.cli.backtest;
+
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.platform.config.Durations;
+import dev.bourse.simulation.backtest.BacktestTerms;
+import dev.bourse.simulation.backtest.FollowSignals;
+import dev.bourse.simulation.backtest.TradingStrategy;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code backtest} that choose the strategy and the terms. */
+final class TradingOptions {
+    private static final Set<String> USUAL_LONG = Set.of("UP", "BUY", "LONG", "ABOVE", "NEW_HIGH", "LOW");
+    private static final Set<String> USUAL_SHORT = Set.of("DOWN", "SELL", "SHORT", "BELOW", "NEW_LOW", "HIGH");
+
+    @Option(names = "--long", split = ",", paramLabel = "CLASS", description = "classes to be long in (by name)")
+    private Set<String> longClasses = new TreeSet<>();
+
+    @Option(names = "--short", split = ",", paramLabel = "CLASS", description = "classes to be short in (by name)")
+    private Set<String> shortClasses = new TreeSet<>();
+
+    @Option(names = "--hold", split = ",", paramLabel = "CLASS", description = "classes that keep the position")
+    private Set<String> holdClasses = new TreeSet<>();
+
+    @Option(names = "--cash", paramLabel = "AMOUNT", description = "money at the start (100000)")
+    private BigDecimal cash = new BigDecimal(100_000);
+
+    @Option(names = "--quantity", paramLabel = "N", description = "size of a position (an equal share of the cash)")
+    private @Nullable BigDecimal quantity;
+
+    @Option(names = "--strategy", paramLabel = "JAR", description = "your own TradingStrategy")
+    private @Nullable Path jar;
+
+    @Option(names = "--latency", paramLabel = "TIME", description = "from a signal to the market (10ms)")
+    private String latency = "10ms";
+
+    @Option(names = "--fee-bps", paramLabel = "N", description = "fee in basis points of the value (1)")
+    private BigDecimal feeBps = BigDecimal.ONE;
+
+    @Option(names = "--maker-fee-bps", paramLabel = "N", description = "fee of resting orders (as --fee-bps)")
+    private @Nullable BigDecimal makerFeeBps;
+
+    @Option(names = "--fee-per-unit", paramLabel = "AMOUNT", description = "further fee for each share (0)")
+    private BigDecimal feePerUnit = BigDecimal.ZERO;
+
+    @Option(names = "--slippage-bps", paramLabel = "N", description = "makes each price that is taken worse (0)")
+    private BigDecimal slippageBps = BigDecimal.ZERO;
+
+    @Option(names = "--money-decimals", paramLabel = "N", description = "decimals of fees and amounts (2)")
+    private int moneyDecimals = 2;
+
+    @Option(names = "--interval", paramLabel = "TIME", description = "between two rows of the equity (1m)")
+    private String interval = "1m";
+
+    /** @throws IllegalArgumentException if an option is invalid */
+    BacktestTerms terms(TradingCalendar calendar) {
+        return new BacktestTerms(
+                cash,
+                duration("--latency", latency),
+                fees(),
+                slippageBps,
+                moneyDecimals,
+                duration("--interval", interval),
+                calendar);
+    }
+
+    private BacktestTerms.Fees fees() {
+        return new BacktestTerms.Fees(feeBps, Objects.requireNonNullElse(makerFeeBps, feeBps), feePerUnit);
+    }
+
+    /**
+     * Creates the strategy.
+     *
+     * @param classes the classes of the engine
+     * @throws IllegalArgumentException if the options do not fit them
+     */
+    TradingStrategy strategy(List<String> classes, int instruments) throws IOException {
+        if (jar != null) {
+            try {
+                return load(jar);
+            } catch (ServiceConfigurationError | LinkageError broken) {
+                throw new IllegalArgumentException(
+                        "--strategy: '" + jar + "' cannot be loaded: " + broken.getMessage(), broken);
+            }
+        }
+        List<String> free = new ArrayList<>(classes);
+        for (String name : Stream.of(longClasses, shortClasses, holdClasses)
+                .flatMap(Set::stream)
+                .toList()) {
+            if (!free.remove(name)) {
+                throw new IllegalArgumentException("--long, --short, --hold: '" + name
+                        + "' is not allowed, allowed is each of " + classes + " once");
+            }
+        }
+        BigDecimal fixed = quantity;
+        if (fixed != null && fixed.signum() <= 0) {
+            throw new IllegalArgumentException("--quantity: '" + fixed + "' is not allowed, allowed is more than 0");
+        }
+        boolean byName = longClasses.isEmpty() && shortClasses.isEmpty();
+        BigDecimal share = cash.divide(BigDecimal.valueOf(Math.max(1, instruments)), moneyDecimals, RoundingMode.DOWN);
+        FollowSignals strategy = new FollowSignals(
+                byName ? among(free, USUAL_LONG) : longClasses,
+                byName ? among(free, USUAL_SHORT) : shortClasses,
+                holdClasses,
+                fixed == null ? FollowSignals.worth(share) : price -> fixed);
+        if (strategy.longClasses().isEmpty() && strategy.shortClasses().isEmpty()) {
+            throw new IllegalArgumentException("name some of the classes " + classes + " with --long or --short");
+        }
+        return strategy;
+    }
+
+    /** The strategy and the terms for people, by name. */
+    Map<String, String> describe(TradingStrategy strategy) {
+        Map<String, String> lines = new LinkedHashMap<>();
+        if (strategy instanceof FollowSignals follow) {
+            lines.put("Long in", String.join(", ", follow.longClasses()));
+            lines.put("Short in", String.join(", ", follow.shortClasses()));
+            lines.put("Hold in", String.join(", ", follow.holdClasses()));
+            lines.values().removeIf(String::isEmpty);
+            lines.put("Position", quantity == null ? "an equal share of the cash" : quantity.toPlainString());
+        } else {
+            lines.put("Strategy", strategy.getClass().getName());
+        }
+        lines.put("Cash", cash.toPlainString());
+        lines.put("Latency", latency);
+        lines.put("Fee rates", feeBps + " bps, as maker " + fees().makerBps() + " bps, plus " + feePerUnit + " a unit");
+        lines.put("Slippage", slippageBps + " bps");
+        return lines;
+    }
+
+    private static Set<String> among(List<String> classes, Set<String> usual) {
+        return classes.stream()
+                .filter(name -> usual.contains(name.toUpperCase(Locale.ROOT)))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The loader stays open, because the strategy loads classes until the command ends. */
+    private static TradingStrategy load(Path jar) throws IOException {
+        ClassLoader loader =
+                new URLClassLoader(new URL[] {jar.toUri().toURL()}, TradingStrategy.class.getClassLoader());
+        return ServiceLoader.load(TradingStrategy.class, loader)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "--strategy: '" + jar + "' is not allowed, allowed is a jar with META-INF/services/"
+                                + TradingStrategy.class.getName()));
+    }
+
+    private static Duration duration(String option, String text) {
+        try {
+            return Durations.parse(text);
+        } catch (IllegalArgumentException invalid) {
+            throw new IllegalArgumentException(
+                    option + ": '" + text + "' is not allowed, allowed is a time such as 0ms, 5s or 1d", invalid);
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package dev.bourse.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.exchange.client.NodePorts;
+import dev.bourse.platform.process.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the page, the clients and the examples of the README with one process of {@code ./bourse run}. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class LiveMarketIT {
+    @TempDir
+    private static Path folder = Path.of("");
+
+    private static @Nullable StandaloneProcess market;
+
+    @BeforeAll
+    static void start() throws Exception {
+        shell(Map.of(), "cd webroot && npm run --silent test:compile");
+        Path settings =
+                Command.ROOT.resolve("webroot/test/browser/bourse.properties").toAbsolutePath();
+        market = StandaloneProcess.start(
+                folder,
+                FreePorts.firstOf(NodePorts.OF_A_NODE),
+                "--config",
+                settings.toString(),
+                "--calendar=" + calendarAtNoon());
+        awaitOffers();
+    }
+
+    @AfterAll
+    static void stop() {
+        if (market != null) {
+            market.stop();
+        }
+    }
+
+    /** Runs last, because it closes the market for a moment. */
+    @TestFactory
+    @Order(Integer.MAX_VALUE)
+    Stream<DynamicTest> thePageWorksInChromium() throws Exception {
+        return new BrowserSuite(address(), gatewayFolder().resolve("operator-password")).run();
+    }
+
+    @Test
+    void theStartPrintsAtMostTenLines() {
+        Stream<String> beforeTheLastLine = Objects.requireNonNull(market).printed().stream()
+                .dropWhile(line -> !line.startsWith("Bourse is up"))
+                .takeWhile(line -> !line.startsWith("Settings, ports and logs"))
+                .filter(line -> !line.startsWith("A feed does not work"));
+
+        assertThat(beforeTheLastLine).hasSizeBetween(1, 9);
+    }
+
+    @Test
+    @DisplayName("The examples of the README work: an order by curl, and an analysed file")
+    void theExamplesOfTheReadmeWork() throws Exception {
+        Command.Result printed =
+                Readme.run(address(), Files.createDirectory(folder.resolve("repository")), gatewayFolder());
+
+        assertThat(printed.code()).as("%s", printed).isZero();
+        assertThat(String.join("\n", printed.out())).contains("\"status\":\"filled\"", "\"quantity\":\"10\"", "ACME");
+    }
+
+    @Test
+    @DisplayName("The Python client places each order once, and follows trades and its own orders without gaps")
+    void thePythonClientTrades() throws Exception {
+        Assumptions.assumeTrue(
+                Command.run(Map.of(), "sh", "-c", "command -v python3").code() == 0, "there is no python3");
+        testClient("dora", "PYTHONDONTWRITEBYTECODE=1 python3 clients/python/test_bourse.py");
+    }
+
+    @Test
+    @DisplayName("The TypeScript client does the same, and the example of its README works")
+    void theTypeScriptClientTrades() throws Exception {
+        testClient(
+                "erin",
+                "cd webroot && node --experimental-websocket --test target/test/clients/typescript/test/live.js");
+    }
+
+    /** Runs the tests of a client in the root of the repository, for a new user with money. */
+    private static void testClient(String user, String command) throws IOException, InterruptedException {
+        Customer customer = Customer.register(address() + "/", gatewayFolder(), user, "100000.00");
+        shell(
+                Map.of("BOURSE_URL", address(), "BOURSE_USER", customer.user(), "BOURSE_PASSWORD", customer.password()),
+                command);
+    }
+
+    /** Trading hours in a zone where it is noon now. The day has a close to move, and does not end during the tests. */
+    private static Path calendarAtNoon() throws IOException {
+        ZoneOffset zone = ZoneOffset.ofHours(12 - LocalTime.now(ZoneOffset.UTC).getHour());
+        return Files.writeString(
+                folder.resolve("noon.calendar"), "zone " + zone + "\ndays monday-sunday\nsession 01:00-23:00\n");
+    }
+
+    /** Waits until the last of the simulated stocks can be bought. */
+    private static void awaitOffers() throws IOException, InterruptedException {
+        shell(
+                Map.of("BOOK", address() + "/v1/marketdata/orderBook/L2?symbol=TRAN10"),
+                "for _ in $(seq 400); do curl -s \"$BOOK\" | grep -q 'asks\":.[^]]' && exit; sleep 1; done; exit 1");
+    }
+
+    private static void shell(Map<String, String> environment, String command)
+            throws IOException, InterruptedException {
+        Command.Result result = Command.run(environment, "sh", "-c", "cd '" + Command.ROOT + "' && " + command);
+        assertThat(result.code()).as("%s: %s", command, result).isZero();
+    }
+
+    private static String address() {
+        return Objects.requireNonNull(market).page();
+    }
+
+    private static Path gatewayFolder() {
+        return folder.resolve(".bourse/gateway");
+    }
+}

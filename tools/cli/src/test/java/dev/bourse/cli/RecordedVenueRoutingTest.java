@@ -1,0 +1,120 @@
+package dev.bourse.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.cli.analyse.UsTrades;
+import dev.bourse.data.record.RecordCounters;
+import dev.bourse.data.record.RejectionListener;
+import dev.bourse.data.venue.JsonValue;
+import dev.bourse.data.venue.Listing;
+import dev.bourse.data.venue.QuoteSequence;
+import dev.bourse.data.venue.TradeSequence;
+import dev.bourse.data.venue.Venue;
+import dev.bourse.data.venue.VenueBook;
+import dev.bourse.data.venue.VenueMarket;
+import dev.bourse.gateway.venue.FillTotals;
+import dev.bourse.gateway.venue.GlobalBook;
+import dev.bourse.gateway.venue.RouteRequest;
+import dev.bourse.gateway.venue.RoutingDecision;
+import dev.bourse.gateway.venue.VenueQuotes;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.platform.http.ExactJson;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+
+/** Shows D6 and D10 with a recording of Binance, which the live adapter reads. Bourse keeps the first book. */
+class RecordedVenueRoutingTest {
+    private static final Listing LISTING = new Listing("BTCUSDT", new BigDecimal("0.01"), new BigDecimal("0.00001"));
+    private static final RouteRequest BUY = new RouteRequest(
+            true, BigDecimal.ONE, new BigDecimal("0.001"), Optional.empty(), RouteRequest.Mode.PAPER, 0);
+
+    @Test
+    void routingFollowsTheMovingVenueAndNeverPaysMoreThanEitherVenueAlone() throws IOException {
+        List<List<VenueQuotes.Quote>> recorded = recordedAsks();
+        VenueQuotes bourse =
+                new VenueQuotes("bourse", VenueQuotes.Access.LIVE, 0, 0, 9, List.of(), recorded.getFirst());
+        Set<String> cheapest = new HashSet<>();
+
+        for (List<VenueQuotes.Quote> asks : recorded) {
+            VenueQuotes binance = new VenueQuotes("binance", VenueQuotes.Access.PAPER_ONLY, 0, 0, 10, List.of(), asks);
+            RoutingDecision decision = decide(bourse, binance);
+
+            assertThat(decision.isReproducible()).isTrue();
+            assertThat(cost(decision)).isLessThanOrEqualTo(cost(decide(bourse)).min(cost(decide(binance))));
+            cheapest.add(decision.children().getFirst().venue());
+        }
+
+        assertThat(cheapest).containsExactlyInAnyOrder("bourse", "binance");
+    }
+
+    private static RoutingDecision decide(VenueQuotes... venues) {
+        return RoutingDecision.of(BUY, new GlobalBook(0, List.of(venues)));
+    }
+
+    private static BigDecimal cost(RoutingDecision decision) {
+        FillTotals paid = decision.book().venues().stream()
+                .flatMap(venue -> decision.children().stream()
+                        .filter(child -> child.venue().equals(venue.venue()))
+                        .map(child -> venue.fill(true, child, BUY.lot())))
+                .reduce(FillTotals.NONE, FillTotals::plus);
+        assertThat(paid.quantity()).isEqualByComparingTo(BUY.quantity());
+        return paid.value().add(paid.fee());
+    }
+
+    /** The asks in each second. */
+    private static List<List<VenueQuotes.Quote>> recordedAsks() throws IOException {
+        Venue binance = Venue.ALL.getFirst();
+        VenueMarket market = new VenueMarket(
+                new Instrument(1, LISTING.symbol(), 2, 5, 1, 1, 0),
+                new TradeSequence(0, 0, (first, last) -> {}),
+                new QuoteSequence(() -> {}),
+                new RecordCounters(RejectionListener.NONE),
+                () -> Long.MAX_VALUE);
+        VenueBook book = market.book();
+        Map<Long, List<VenueQuotes.Quote>> asks = new TreeMap<>();
+        for (String line : bookMessages()) {
+            JsonValue message = JsonValue.of(ExactJson.parse(Buffer.buffer(line.substring(line.indexOf(' ')))));
+            if (line.contains("lastUpdateId")) {
+                market.apply(binance.snapshot(LISTING.symbol())
+                        .orElseThrow()
+                        .reader()
+                        .apply(message));
+            } else {
+                binance.read(LISTING, message).forEach(market::apply);
+            }
+            if (book.isValid()) {
+                asks.computeIfAbsent(
+                        book.time() / 1_000,
+                        second -> book.asks(VenueQuotes.DEPTH).stream()
+                                .map(level -> new VenueQuotes.Quote(level.price(), level.size()))
+                                .toList());
+            }
+        }
+        return List.copyOf(asks.values());
+    }
+
+    private static List<String> bookMessages() throws IOException {
+        Path file = UsTrades.file().resolveSibling("../crypto/btcusdt_spot_20240808.gz");
+        Assumptions.assumeTrue(Files.isReadable(file), "needs " + file);
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.contains("Update"))
+                    .toList();
+        }
+    }
+}

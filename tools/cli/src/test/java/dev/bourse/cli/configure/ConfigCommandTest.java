@@ -1,0 +1,114 @@
+package dev.bourse.cli.configure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.platform.process.FreePorts;
+import dev.bourse.servers.EmbeddedRedis;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code ./bourse config} with a real Redis server, while no other process runs. */
+@Timeout(120)
+class ConfigCommandTest {
+    @TempDir
+    Path folder;
+
+    private String out = "";
+    private String err = "";
+    private Map<String, String> environment = Map.of();
+
+    @Test
+    void valuesAreCheckedByAllGroupsAndKeptWithTheirHistory() throws IOException {
+        try (EmbeddedRedis server =
+                EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp()).start()) {
+            assertThat(server.pid()).isPositive();
+
+            assertThat(config("set", "participants.rate=-1", "gateway.caller-rate=none", "data.generator.period=1"))
+                    .isEqualTo(1);
+            assertThat(err.lines())
+                    .hasSize(3)
+                    .anyMatch(line -> line.startsWith("bourse: participants.rate: '-1'"))
+                    .anyMatch(line -> line.startsWith("bourse: gateway.caller-rate: 'none'"))
+                    .anyMatch(line -> line.startsWith("bourse: data.generator.period: '1'"));
+
+            assertThat(config("set", "participants.rate=200", "log.level=debug"))
+                    .isZero();
+            assertThat(config("unset", "log.level")).isZero();
+            assertThat(config("get")).isZero();
+            assertThat(out.lines()).containsExactly("version 2", "participants.rate = 200");
+            config("history");
+            assertThat(out.lines().filter(line -> line.startsWith("  ")))
+                    .containsExactly(
+                            "  log.level: (default) -> debug",
+                            "  participants.rate: (default) -> 200",
+                            "  log.level: debug -> (default)");
+            assertThat(config("set", "participants.rate=300", "--expect=1")).isEqualTo(1);
+            assertThat(err).startsWith("bourse: the configuration has version 2, not 1");
+        }
+    }
+
+    @Test
+    void anExportedConfigurationCanBeImported() throws IOException {
+        Path file = folder.resolve("site.properties");
+        // Each command starts the server of the folder for itself.
+        config("set", "data.universe=", "participants.seed=7");
+        assertThat(config("export", file.toString())).isZero();
+        assertThat(Files.readAllLines(file)).contains("participants.seed=7");
+        config("set", "participants.seed=8", "participants.stocks=50");
+
+        assertThat(config("import", file.toString())).isZero();
+
+        config("get");
+        assertThat(out.lines()).containsExactly("version 3", "data.universe = ", "participants.seed = 7");
+    }
+
+    @Test
+    void theEnvironmentCanNameAnotherServer() {
+        try (EmbeddedRedis server =
+                EmbeddedRedis.at(folder.resolve("other"), FreePorts.tcp()).start()) {
+            environment = Map.of("BOURSE_REDIS_URL", server.url(), "BOURSE_NODE_NAME", "gateway-0");
+            assertThat(config("set", "participants.rate=200")).isZero();
+
+            environment = Map.of("BOURSE_REDIS_URL", "redis://:wrong@127.0.0.1:" + server.port());
+            assertThat(config("get")).isEqualTo(1);
+            assertThat(err)
+                    .startsWith("bourse: cannot connect to Redis at 127.0.0.1:" + server.port() + ": WRONGPASS")
+                    .hasLineCount(1);
+        }
+    }
+
+    @Test
+    void aWrongWordIsAnErrorInOneLine() {
+        assertThat(config("put", "web.port=1")).isEqualTo(1);
+        assertThat(err)
+                .isEqualTo("bourse: 'put' is not allowed after config, allowed are get, set, unset, history, watch,"
+                        + " export and import\n");
+        assertThat(config("set", "web.port")).isEqualTo(1);
+        assertThat(err).isEqualTo("bourse: 'web.port' is not KEY=VALUE, such as participants.rate=200\n");
+    }
+
+    private int config(String... words) {
+        ByteArrayOutputStream standard = new ByteArrayOutputStream();
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        List<String> arguments = new ArrayList<>(List.of(words));
+        arguments.add("--redis.folder=" + folder.resolve("redis"));
+        int code = ConfigCommand.run(
+                arguments,
+                environment,
+                new PrintStream(standard, true, StandardCharsets.UTF_8),
+                new PrintStream(errors, true, StandardCharsets.UTF_8));
+        out = standard.toString(StandardCharsets.UTF_8);
+        err = errors.toString(StandardCharsets.UTF_8);
+        return code;
+    }
+}

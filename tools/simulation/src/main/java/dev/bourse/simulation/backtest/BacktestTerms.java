@@ -1,0 +1,78 @@
+package dev.bourse.simulation.backtest;
+
+import dev.bourse.market.calendar.TradingCalendar;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The terms under which a backtest trades.
+ *
+ * @param cash the money at the start
+ * @param latency the time from a signal until its orders reach the market
+ * @param fees the fees of orders
+ * @param slippageBps how much worse than the recorded price an order takes liquidity, in basis points
+ * @param moneyDecimals the decimals of fees and of reported amounts
+ * @param interval the time between two rows of the equity
+ * @param calendar defines the days of daily returns
+ */
+public record BacktestTerms(
+        BigDecimal cash,
+        Duration latency,
+        Fees fees,
+        BigDecimal slippageBps,
+        int moneyDecimals,
+        Duration interval,
+        TradingCalendar calendar) {
+    private static final int BASIS_POINT_DECIMALS = 4;
+
+    /**
+     * The rates of fees. A negative rate is a rebate.
+     *
+     * @param takerBps basis points of the value, for an order that takes liquidity
+     * @param makerBps basis points of the value, for an order that rested in the book
+     * @param perUnit amount for each share or other unit
+     */
+    public record Fees(BigDecimal takerBps, BigDecimal makerBps, BigDecimal perUnit) {
+        BigDecimal of(BigDecimal quantity, BigDecimal price, boolean maker) {
+            return share(price, maker ? makerBps : takerBps).add(perUnit).multiply(quantity);
+        }
+    }
+
+    /** @throws IllegalArgumentException with every invalid value and what is allowed */
+    public BacktestTerms {
+        List<String> faults = new ArrayList<>();
+        check(faults, cash.signum() > 0, "cash", cash, "more than 0");
+        check(faults, !latency.isNegative(), "latency", latency, "0 or more");
+        check(faults, slippageBps.signum() >= 0, "slippage-bps", slippageBps, "0 or more");
+        check(faults, moneyDecimals >= 0 && moneyDecimals <= 18, "money-decimals", moneyDecimals, "0 to 18");
+        check(faults, interval.toMillis() > 0, "interval", interval.toMillis() + "ms", "1ms or more");
+        if (!faults.isEmpty()) {
+            throw new IllegalArgumentException(String.join(". ", faults));
+        }
+    }
+
+    private static void check(List<String> faults, boolean valid, String field, Object value, String allowed) {
+        if (!valid) {
+            faults.add(field + ": '" + value + "' is not allowed, allowed is " + allowed);
+        }
+    }
+
+    /** An amount as it is reported. */
+    BigDecimal money(BigDecimal exact) {
+        return exact.setScale(moneyDecimals, RoundingMode.HALF_EVEN);
+    }
+
+    /** The slippage at a price, rounded up to whole units of the price. */
+    long slippage(long price) {
+        return share(BigDecimal.valueOf(price), slippageBps)
+                .setScale(0, RoundingMode.UP)
+                .longValueExact();
+    }
+
+    private static BigDecimal share(BigDecimal price, BigDecimal basisPoints) {
+        return price.abs().multiply(basisPoints).movePointLeft(BASIS_POINT_DECIMALS);
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * A replica of the exchange for queries over all accounts, which would be too expensive for the exchange itself.
- * Outputs and queries flow in, answers for operators and auditors flow out.
- */
-@NullMarked
-package dev.bourse.analytics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,256 @@
+package dev.bourse.reporting.live.replica;
+
+import dev.bourse.exchange.protocol.AllocatedDecoder;
+import dev.bourse.exchange.protocol.AssetAddedDecoder;
+import dev.bourse.exchange.protocol.DayEndedDecoder;
+import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
+import dev.bourse.exchange.protocol.Liquidity;
+import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
+import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderReplacedDecoder;
+import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.TransferChangedDecoder;
+import dev.bourse.exchange.snapshot.StateReader;
+import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.exchange.state.ExchangeModel;
+import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.exchange.state.OutputDecoder;
+import dev.bourse.exchange.state.OutputListener;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
+
+/**
+ * A replica of the exchange's accounts and instruments, built from its outputs, for queries over all accounts. Outputs
+ * must arrive in the order of their numbers. Used by one thread.
+ */
+public final class Replica implements ExchangeModel, OutputListener {
+    /** The version of the format of {@link #save}. Increase it with every change of the format. */
+    public static final int LAYOUT = 1;
+
+    /** The exchange's own account, which receives the fees. */
+    private static final int EXCHANGE = 0;
+
+    private final OutputDecoder decoder = new OutputDecoder(this);
+    final Map<Integer, ReplicaAsset> assets = new LinkedHashMap<>();
+    final Map<Integer, ReplicaInstrument> instruments = new LinkedHashMap<>();
+    final Int2ObjectHashMap<AccountPosition> accounts = new Int2ObjectHashMap<>();
+    final OpenOrderTracker orders = new OpenOrderTracker(this::account);
+    long number;
+    long time;
+    long since;
+
+    @Override
+    public long number() {
+        return number;
+    }
+
+    /**
+     * The output after which turnover and price ranges start, 0 if they are complete. Accounts and open orders are
+     * always complete.
+     */
+    @Override
+    public long since() {
+        return since;
+    }
+
+    @Override
+    public void save(StateWriter out) {
+        new ReplicaSnapshot(this).save(out);
+    }
+
+    @Override
+    public void load(StateReader in) {
+        new ReplicaSnapshot(this).load(in);
+    }
+
+    @Override
+    public void seed(ExchangeState exchangeState) {
+        new ReplicaSnapshot(this).seed(exchangeState);
+    }
+
+    /** The time of the last output, microseconds since 1970. */
+    public long time() {
+        return time;
+    }
+
+    /** The number of accounts that have had a balance or an order. */
+    public int accounts() {
+        return accounts.size();
+    }
+
+    /** The number of open orders. */
+    public int openOrders() {
+        return orders.size();
+    }
+
+    /** Finds an asset by its symbol. */
+    public Optional<ReplicaAsset> asset(String symbol) {
+        return assets.values().stream()
+                .filter(asset -> asset.symbol().equals(symbol))
+                .findFirst();
+    }
+
+    /** The quote assets of all instruments, in the order in which the instruments were added. */
+    public Collection<ReplicaAsset> quotes() {
+        return instruments.values().stream()
+                .map(instrument -> instrument.quote)
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * The accounts with the highest risk, highest first. Accounts with equal risk are in the order of their numbers.
+     * The exchange's own account is left out.
+     */
+    public List<RiskRow> topByRisk(ReplicaAsset quote, int limit) {
+        return new RiskRanking(instruments.values(), quote, time).top(accounts, limit);
+    }
+
+    /**
+     * The turnover of each instrument, grouped by quote asset, highest first.
+     *
+     * @param day whether to count only the current trading day
+     */
+    public List<TurnoverRow> turnover(boolean day) {
+        return instruments.values().stream()
+                .map(instrument -> instrument.turnover(day))
+                .sorted(Comparator.comparingInt((TurnoverRow row) -> row.quote().id())
+                        .thenComparing(TurnoverRow::turnover, Comparator.reverseOrder())
+                        .thenComparingInt(TurnoverRow::instrument))
+                .toList();
+    }
+
+    /** The holdings of an account in an asset, in its smallest units. */
+    public long owns(int account, int asset) {
+        AccountPosition known = accounts.get(account);
+        return known == null ? 0 : known.owns(asset);
+    }
+
+    /** The number of open orders of an account. */
+    public int openOrders(int account) {
+        AccountPosition known = accounts.get(account);
+        return known == null ? 0 : known.openOrders();
+    }
+
+    @Override
+    public void onOutput(DirectBuffer buffer, int offset, int length) {
+        decoder.decode(buffer, offset);
+    }
+
+    @Override
+    public void onHeader(long output, long timeMicros) {
+        number = output;
+        time = timeMicros;
+    }
+
+    @Override
+    public void onAssetAdded(AssetAddedDecoder event) {
+        assets.put(event.assetId(), new ReplicaAsset(event.assetId(), event.symbol(), event.decimals()));
+    }
+
+    @Override
+    public void onInstrumentAdded(InstrumentAddedDecoder event) {
+        instruments.put(
+                event.instrumentId(),
+                new ReplicaInstrument(
+                        event.instrumentId(),
+                        event.symbol(),
+                        known(assets, event.baseAssetId(), "asset"),
+                        known(assets, event.quoteAssetId(), "asset"),
+                        event.lotBaseUnits(),
+                        event.tickQuoteUnits()));
+    }
+
+    @Override
+    public void onPriceBandsSet(PriceBandsSetDecoder event) {
+        instrument(event.instrumentId()).reference(event.marketPrice());
+    }
+
+    @Override
+    public void onTransferChanged(TransferChangedDecoder event) {
+        account(event.accountId()).set(event.assetId(), event.available() + event.held());
+    }
+
+    @Override
+    public void onDayEnded(DayEndedDecoder event) {
+        instruments.values().forEach(ReplicaInstrument::endDay);
+    }
+
+    @Override
+    public void onOrderAccepted(OrderAcceptedDecoder event) {
+        orders.add(
+                event.orderId(),
+                new OpenOrder(event.accountId(), event.instrumentId(), event.side() == Side.BUY, event.quantity()));
+    }
+
+    @Override
+    public void onOrderReplaced(OrderReplacedDecoder event) {
+        orders.change(event.orderId(), event.remaining());
+    }
+
+    @Override
+    public void onOrderCancelled(OrderCancelledDecoder event) {
+        orders.change(event.orderId(), 0);
+    }
+
+    @Override
+    public void onExecuted(ExecutedDecoder event) {
+        orders.change(event.orderId(), event.remaining());
+        ReplicaInstrument instrument = instrument(event.instrumentId());
+        boolean buy = event.side() == Side.BUY;
+        settle(event.accountId(), instrument, buy, event.quantity(), event.value(), event.fee());
+        account(EXCHANGE).add(instrument.quote.id(), event.fee());
+        boolean countsAsTrade =
+                event.liquidity() == Liquidity.MAKER || (event.liquidity() == Liquidity.AUCTION && !buy);
+        if (countsAsTrade) {
+            instrument.trade(time, event.price(), event.quantity(), event.value());
+        }
+    }
+
+    @Override
+    public void onAllocated(AllocatedDecoder event) {
+        settle(
+                event.accountId(),
+                instrument(event.instrumentId()),
+                event.side() == Side.BUY,
+                event.quantity(),
+                event.value(),
+                event.fee());
+    }
+
+    private void settle(int id, ReplicaInstrument instrument, boolean buy, long lots, long value, long fee) {
+        AccountPosition account = account(id);
+        long base = Math.multiplyExact(lots, instrument.lotBaseUnits());
+        account.add(instrument.base.id(), buy ? base : -base);
+        account.add(instrument.quote.id(), (buy ? -value : value) - fee);
+    }
+
+    AccountPosition account(int id) {
+        AccountPosition known = accounts.get(id);
+        if (known == null) {
+            known = new AccountPosition();
+            accounts.put(id, known);
+        }
+        return known;
+    }
+
+    private ReplicaInstrument instrument(int id) {
+        return known(instruments, id, "instrument");
+    }
+
+    private <T> T known(Map<Integer, T> table, int id, String what) {
+        T found = table.get(id);
+        if (found == null) {
+            throw new IllegalStateException("output " + number + " names " + what + " " + id + ", which is unknown");
+        }
+        return found;
+    }
+}

@@ -1,0 +1,114 @@
+package dev.bourse.reporting.live.replica;
+
+import dev.bourse.exchange.snapshot.StateReader;
+import dev.bourse.exchange.snapshot.StateWriter;
+import java.math.BigInteger;
+
+/** An instrument with its trades, turnover and price range. Changed only by {@link Replica}. Used by one thread. */
+final class ReplicaInstrument {
+    final int id;
+    final String symbol;
+    final ReplicaAsset base;
+    final ReplicaAsset quote;
+    private final long lotBaseUnits;
+    private final long tickQuoteUnits;
+    private final PriceRange range = new PriceRange();
+    private final ExactSum turnover = new ExactSum();
+    private final ExactSum turnoverOfDay = new ExactSum();
+    private final ExactSum lots = new ExactSum();
+    private final ExactSum lotsOfDay = new ExactSum();
+    private long trades;
+    private long tradesOfDay;
+    private long price;
+
+    ReplicaInstrument(
+            int id, String symbol, ReplicaAsset base, ReplicaAsset quote, long lotBaseUnits, long tickQuoteUnits) {
+        this.id = id;
+        this.symbol = symbol;
+        this.base = base;
+        this.quote = quote;
+        this.lotBaseUnits = lotBaseUnits;
+        this.tickQuoteUnits = tickQuoteUnits;
+    }
+
+    void trade(long timeMicros, long ticks, long quantity, long value) {
+        price = ticks;
+        range.trade(timeMicros, ticks);
+        turnover.add(value);
+        turnoverOfDay.add(value);
+        lots.add(quantity);
+        lotsOfDay.add(quantity);
+        trades++;
+        tradesOfDay++;
+    }
+
+    /** Sets the price that is used until the first trade. */
+    void reference(long ticks) {
+        if (trades == 0) {
+            price = ticks;
+        }
+    }
+
+    void save(StateWriter out) {
+        out.putLong(id);
+        out.putText(symbol);
+        out.putLong(base.id());
+        out.putLong(quote.id());
+        out.putLong(lotBaseUnits);
+        out.putLong(tickQuoteUnits);
+        out.putLong(price);
+        out.putLong(trades);
+        out.putLong(tradesOfDay);
+        range.save(out);
+        turnover.save(out);
+        turnoverOfDay.save(out);
+        lots.save(out);
+        lotsOfDay.save(out);
+    }
+
+    /** Reads the fields after the definition of the instrument. */
+    void load(StateReader in) {
+        price = in.getLong();
+        trades = in.getLong();
+        tradesOfDay = in.getLong();
+        range.load(in);
+        turnover.load(in);
+        turnoverOfDay.load(in);
+        lots.load(in);
+        lotsOfDay.load(in);
+    }
+
+    void endDay() {
+        turnoverOfDay.clear();
+        lotsOfDay.clear();
+        tradesOfDay = 0;
+    }
+
+    long lotBaseUnits() {
+        return lotBaseUnits;
+    }
+
+    /** The value of base units at the last price, in quote units, rounded down. */
+    BigInteger worth(long baseUnits) {
+        return BigInteger.valueOf(baseUnits)
+                .multiply(BigInteger.valueOf(price))
+                .multiply(BigInteger.valueOf(tickQuoteUnits))
+                .divide(BigInteger.valueOf(lotBaseUnits));
+    }
+
+    int shockBps(long nowMicros) {
+        return range.shockBps(nowMicros, price);
+    }
+
+    TurnoverRow turnover(boolean day) {
+        BigInteger base = (day ? lotsOfDay : lots).value().multiply(BigInteger.valueOf(lotBaseUnits));
+        return new TurnoverRow(
+                id,
+                symbol,
+                this.base,
+                quote,
+                (day ? turnoverOfDay : turnover).value(),
+                base,
+                day ? tradesOfDay : trades);
+    }
+}

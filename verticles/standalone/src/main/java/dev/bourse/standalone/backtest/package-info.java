@@ -1,5 +1,0 @@
-/** The command {@code backtest}. Recorded files and an engine flow in. Tables and a page with the results flow out. */
-@NullMarked
-package dev.bourse.standalone.backtest;
-
-import org.jspecify.annotations.NullMarked;

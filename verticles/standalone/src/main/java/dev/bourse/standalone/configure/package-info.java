@@ -1,8 +1,0 @@
-/**
- * {@code ./bourse config}: shows and changes the configuration that all processes share. The words of the command flow
- * in. A stored change flows out, or one line for each fault.
- */
-@NullMarked
-package dev.bourse.standalone.configure;
-
-import org.jspecify.annotations.NullMarked;

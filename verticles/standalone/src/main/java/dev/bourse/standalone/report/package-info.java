@@ -1,5 +1,0 @@
-/** {@code ./bourse report}: gets reports by REST. Options flow in, and comma-separated values or JSON flow out. */
-@NullMarked
-package dev.bourse.standalone.report;
-
-import org.jspecify.annotations.NullMarked;
