@@ -7,7 +7,7 @@ import dev.bourse.fix.market.MarketSubscriptions;
 import dev.bourse.fix.session.Counterparty;
 import dev.bourse.fix.session.FixService;
 import dev.bourse.gateway.GatewayParts;
-import dev.bourse.gateway.service.ExchangeService;
+import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.marketdata.market.MarketLimits;
 import dev.bourse.marketdata.market.MarketListener;
 import dev.bourse.marketdata.market.MarketModel;

@@ -1,9 +1,9 @@
 package dev.bourse.gateway;
 
-import dev.bourse.gateway.identity.Signatures;
+import dev.bourse.gateway.call.Audit;
 import dev.bourse.gateway.rest.ConnectionGuard;
 import dev.bourse.gateway.rest.RateLimiter;
-import dev.bourse.gateway.service.Audit;
+import dev.bourse.gateway.users.identity.Signatures;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.http.Certificate;

@@ -1,11 +1,11 @@
 package dev.bourse.gateway;
 
-import dev.bourse.gateway.identity.Password;
-import dev.bourse.gateway.identity.User;
-import dev.bourse.gateway.identity.Users;
-import dev.bourse.gateway.service.IdentityCalls;
-import dev.bourse.gateway.service.UserChanges;
 import dev.bourse.gateway.storage.Folder;
+import dev.bourse.gateway.users.IdentityCalls;
+import dev.bourse.gateway.users.UserChanges;
+import dev.bourse.gateway.users.identity.Password;
+import dev.bourse.gateway.users.identity.User;
+import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;

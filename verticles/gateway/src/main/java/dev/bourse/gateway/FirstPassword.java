@@ -1,6 +1,6 @@
 package dev.bourse.gateway;
 
-import dev.bourse.gateway.identity.Password;
+import dev.bourse.gateway.users.identity.Password;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.problem.Problem;
 import java.util.Optional;

@@ -12,7 +12,7 @@ import dev.bourse.gateway.link.CommandLatency;
 import dev.bourse.gateway.link.SequencerLink;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.routing.RoutingOptions;
-import dev.bourse.gateway.service.InternalUsers;
+import dev.bourse.gateway.users.InternalUsers;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;

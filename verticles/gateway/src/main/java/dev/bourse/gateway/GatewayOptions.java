@@ -1,8 +1,8 @@
 package dev.bourse.gateway;
 
 import dev.bourse.exchange.follow.SnapshotOptions;
+import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.model.ReadModel;
-import dev.bourse.gateway.service.ExchangeService;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.socket.SocketServer;

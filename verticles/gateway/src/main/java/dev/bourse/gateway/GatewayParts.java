@@ -3,9 +3,9 @@ package dev.bourse.gateway;
 import dev.bourse.database.Database;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.port.Exchange;
-import dev.bourse.gateway.service.AccountAccess;
-import dev.bourse.gateway.service.ExchangeService;
 import io.vertx.core.Context;
 
 /**

@@ -1,7 +1,7 @@
 package dev.bourse.gateway;
 
-import dev.bourse.gateway.identity.Password;
-import dev.bourse.gateway.identity.Sessions;
+import dev.bourse.gateway.users.identity.Password;
+import dev.bourse.gateway.users.identity.Sessions;
 import dev.bourse.platform.config.Settings;
 import java.time.Duration;
 

@@ -3,9 +3,9 @@ package dev.bourse.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.protocol.Kyc;
-import dev.bourse.gateway.identity.User;
-import dev.bourse.gateway.identity.Users;
-import dev.bourse.gateway.service.Registrations;
+import dev.bourse.gateway.users.Registrations;
+import dev.bourse.gateway.users.identity.User;
+import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.access.Role;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package dev.bourse.gateway;
 
-import dev.bourse.gateway.identity.Signatures;
+import dev.bourse.gateway.users.identity.Signatures;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.ContractCalls;

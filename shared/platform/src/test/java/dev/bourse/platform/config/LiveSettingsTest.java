@@ -81,7 +81,7 @@ class LiveSettingsTest {
                 .isPresent();
         assertThat(LocalSettings.refusal("redis.url", "redis://127.0.0.1:6379"))
                 .hasValueSatisfying(reason -> assertThat(reason).startsWith("is a setting of a single process"));
-        assertThat(LocalSettings.refusal("log.levels", "dev.bourse.gateway.identity.Sessions=DEBUG"))
+        assertThat(LocalSettings.refusal("log.levels", "dev.bourse.gateway.users.identity.Sessions=DEBUG"))
                 .isEmpty();
         assertThat(LocalSettings.refusal("web.port", "8081")).isEmpty();
 

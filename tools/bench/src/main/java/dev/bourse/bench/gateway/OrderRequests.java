@@ -1,6 +1,6 @@
 package dev.bourse.bench.gateway;
 
-import dev.bourse.gateway.identity.Signatures;
+import dev.bourse.gateway.users.identity.Signatures;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.time.Clock;
 import java.nio.ByteBuffer;

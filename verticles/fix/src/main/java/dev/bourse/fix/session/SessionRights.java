@@ -6,7 +6,7 @@ import dev.bourse.gateway.GatewayParts;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.model.ReadModel;
-import dev.bourse.gateway.service.CancelOnDisconnect;
+import dev.bourse.gateway.trading.CancelOnDisconnect;
 import dev.bourse.platform.http.limit.TokenBucket;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;

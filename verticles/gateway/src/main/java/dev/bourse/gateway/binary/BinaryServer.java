@@ -1,12 +1,12 @@
 package dev.bourse.gateway.binary;
 
 import dev.bourse.client.protocol.LogoutReason;
+import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.rest.Authentication;
 import dev.bourse.gateway.rest.ConnectionGuard;
 import dev.bourse.gateway.rest.RateLimiter;
-import dev.bourse.gateway.service.EventCalls;
-import dev.bourse.gateway.service.ExchangeService;
+import dev.bourse.gateway.trading.EventCalls;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;

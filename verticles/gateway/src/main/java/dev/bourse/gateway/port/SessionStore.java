@@ -1,6 +1,6 @@
 package dev.bourse.gateway.port;
 
-import dev.bourse.gateway.identity.SessionState;
+import dev.bourse.gateway.users.identity.SessionState;
 import io.vertx.core.Future;
 
 /** Shares sessions between gateways. Used on the gateway's context, on which its futures complete. */

@@ -1,6 +1,6 @@
 package dev.bourse.gateway.port;
 
-import dev.bourse.gateway.identity.User;
+import dev.bourse.gateway.users.identity.User;
 import io.vertx.core.Future;
 
 /**

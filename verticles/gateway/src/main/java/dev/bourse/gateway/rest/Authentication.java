@@ -1,9 +1,9 @@
 package dev.bourse.gateway.rest;
 
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.identity.Sessions;
-import dev.bourse.gateway.identity.Signatures;
-import dev.bourse.gateway.identity.Signatures.Signed;
+import dev.bourse.gateway.users.identity.Sessions;
+import dev.bourse.gateway.users.identity.Signatures;
+import dev.bourse.gateway.users.identity.Signatures.Signed;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;

@@ -2,9 +2,9 @@ package dev.bourse.gateway.rest;
 
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.gateway.service.Calls;
-import dev.bourse.gateway.service.Request;
 import dev.bourse.platform.http.AllowedOrigins;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractRouter;

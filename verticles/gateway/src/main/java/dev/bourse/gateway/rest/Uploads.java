@@ -2,7 +2,7 @@ package dev.bourse.gateway.rest;
 
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.service.PreferenceCalls;
+import dev.bourse.gateway.users.PreferenceCalls;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;

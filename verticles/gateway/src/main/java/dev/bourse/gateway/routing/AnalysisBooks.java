@@ -1,6 +1,6 @@
 package dev.bourse.gateway.routing;
 
-import dev.bourse.gateway.venue.VenueQuotes;
+import dev.bourse.gateway.routing.venue.VenueQuotes;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.http.Origin;

@@ -7,11 +7,11 @@ import static dev.bourse.gateway.routing.VenueJson.putUnlessEmpty;
 
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.ParentStore;
-import dev.bourse.gateway.venue.ChildResult;
-import dev.bourse.gateway.venue.GlobalBook;
-import dev.bourse.gateway.venue.RouteRequest;
-import dev.bourse.gateway.venue.RoutingDecision;
-import dev.bourse.gateway.venue.VenueQuotes;
+import dev.bourse.gateway.routing.venue.ChildResult;
+import dev.bourse.gateway.routing.venue.GlobalBook;
+import dev.bourse.gateway.routing.venue.RouteRequest;
+import dev.bourse.gateway.routing.venue.RoutingDecision;
+import dev.bourse.gateway.routing.venue.VenueQuotes;
 import dev.bourse.platform.access.Secret;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,9 +1,9 @@
 package dev.bourse.gateway.routing;
 
-import dev.bourse.gateway.algorithm.ParentInstruction;
-import dev.bourse.gateway.venue.ChildResult;
-import dev.bourse.gateway.venue.FillTotals;
-import dev.bourse.gateway.venue.GlobalBook;
+import dev.bourse.gateway.routing.algorithm.ParentInstruction;
+import dev.bourse.gateway.routing.venue.ChildResult;
+import dev.bourse.gateway.routing.venue.FillTotals;
+import dev.bourse.gateway.routing.venue.GlobalBook;
 import io.vertx.core.Future;
 import java.util.function.Function;
 

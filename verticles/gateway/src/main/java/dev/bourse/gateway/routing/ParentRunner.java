@@ -1,12 +1,12 @@
 package dev.bourse.gateway.routing;
 
-import dev.bourse.gateway.algorithm.ParentInstruction;
-import dev.bourse.gateway.algorithm.ParentOrder;
-import dev.bourse.gateway.algorithm.WorkingSlice;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.port.ParentStore;
-import dev.bourse.gateway.venue.ChildResult;
-import dev.bourse.gateway.venue.RoutingDecision;
+import dev.bourse.gateway.routing.algorithm.ParentInstruction;
+import dev.bourse.gateway.routing.algorithm.ParentOrder;
+import dev.bourse.gateway.routing.algorithm.WorkingSlice;
+import dev.bourse.gateway.routing.venue.ChildResult;
+import dev.bourse.gateway.routing.venue.RoutingDecision;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.telemetry.Counter;

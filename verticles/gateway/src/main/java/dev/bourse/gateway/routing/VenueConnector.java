@@ -1,9 +1,9 @@
 package dev.bourse.gateway.routing;
 
-import dev.bourse.gateway.algorithm.ParentInstruction;
-import dev.bourse.gateway.algorithm.WorkingSlice;
-import dev.bourse.gateway.venue.ChildOrder;
-import dev.bourse.gateway.venue.ChildResult;
+import dev.bourse.gateway.routing.algorithm.ParentInstruction;
+import dev.bourse.gateway.routing.algorithm.WorkingSlice;
+import dev.bourse.gateway.routing.venue.ChildOrder;
+import dev.bourse.gateway.routing.venue.ChildResult;
 import io.vertx.core.Future;
 
 /**

@@ -1,10 +1,10 @@
 package dev.bourse.gateway.routing;
 
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.gateway.venue.ChildOrder;
-import dev.bourse.gateway.venue.FillTotals;
-import dev.bourse.gateway.venue.GlobalBook;
-import dev.bourse.gateway.venue.VenueQuotes;
+import dev.bourse.gateway.routing.venue.ChildOrder;
+import dev.bourse.gateway.routing.venue.FillTotals;
+import dev.bourse.gateway.routing.venue.GlobalBook;
+import dev.bourse.gateway.routing.venue.VenueQuotes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;

@@ -1,12 +1,12 @@
 package dev.bourse.gateway.routing;
 
-import dev.bourse.gateway.algorithm.ParentInstruction;
-import dev.bourse.gateway.algorithm.ParentOrder;
 import dev.bourse.gateway.model.ReadModel;
-import dev.bourse.gateway.venue.GlobalBook;
-import dev.bourse.gateway.venue.RouteRequest;
-import dev.bourse.gateway.venue.RoutingDecision;
-import dev.bourse.gateway.venue.VenueQuotes;
+import dev.bourse.gateway.routing.algorithm.ParentInstruction;
+import dev.bourse.gateway.routing.algorithm.ParentOrder;
+import dev.bourse.gateway.routing.venue.GlobalBook;
+import dev.bourse.gateway.routing.venue.RouteRequest;
+import dev.bourse.gateway.routing.venue.RoutingDecision;
+import dev.bourse.gateway.routing.venue.VenueQuotes;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;

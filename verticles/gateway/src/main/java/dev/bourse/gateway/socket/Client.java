@@ -1,11 +1,11 @@
 package dev.bourse.gateway.socket;
 
 import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.model.AccountEvent;
-import dev.bourse.gateway.service.CancelOnDisconnect;
-import dev.bourse.gateway.service.Documents;
-import dev.bourse.gateway.service.EventStreams.EventSink;
-import dev.bourse.gateway.service.EventStreams.EventStream;
+import dev.bourse.gateway.trading.CancelOnDisconnect;
+import dev.bourse.gateway.trading.EventStreams.EventSink;
+import dev.bourse.gateway.trading.EventStreams.EventStream;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.socket.WebSocketConnection;
 import io.vertx.core.json.JsonObject;

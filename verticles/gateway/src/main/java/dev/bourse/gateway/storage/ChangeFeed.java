@@ -1,6 +1,6 @@
 package dev.bourse.gateway.storage;
 
-import dev.bourse.gateway.identity.SessionState;
+import dev.bourse.gateway.users.identity.SessionState;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.sqlclient.Row;

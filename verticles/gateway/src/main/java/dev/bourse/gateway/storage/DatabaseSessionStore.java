@@ -1,7 +1,7 @@
 package dev.bourse.gateway.storage;
 
-import dev.bourse.gateway.identity.SessionState;
 import dev.bourse.gateway.port.SessionStore;
+import dev.bourse.gateway.users.identity.SessionState;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Tuple;
 

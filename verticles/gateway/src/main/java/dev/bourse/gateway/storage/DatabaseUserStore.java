@@ -1,8 +1,8 @@
 package dev.bourse.gateway.storage;
 
-import dev.bourse.gateway.identity.AccountClaim;
-import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.port.UserStore;
+import dev.bourse.gateway.users.identity.AccountClaim;
+import dev.bourse.gateway.users.identity.User;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;

@@ -2,14 +2,14 @@ package dev.bourse.gateway.storage;
 
 import dev.bourse.database.Database;
 import dev.bourse.gateway.audit.AuditEntry;
-import dev.bourse.gateway.identity.SeenSignatures;
-import dev.bourse.gateway.identity.SessionState;
 import dev.bourse.gateway.port.AuditLog;
 import dev.bourse.gateway.port.DocumentStore;
 import dev.bourse.gateway.port.ParentStore;
 import dev.bourse.gateway.port.PreferenceStore;
 import dev.bourse.gateway.port.SessionStore;
 import dev.bourse.gateway.port.UserStore;
+import dev.bourse.gateway.users.identity.SeenSignatures;
+import dev.bourse.gateway.users.identity.SessionState;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.bus.Retry;
 import dev.bourse.platform.config.StartFailure;

@@ -1,6 +1,6 @@
 package dev.bourse.gateway.storage;
 
-import dev.bourse.gateway.identity.SeenSignatures;
+import dev.bourse.gateway.users.identity.SeenSignatures;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Tuple;

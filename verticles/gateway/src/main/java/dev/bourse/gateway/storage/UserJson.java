@@ -2,12 +2,12 @@ package dev.bourse.gateway.storage;
 
 import dev.bourse.gateway.access.FirmRole;
 import dev.bourse.gateway.access.Scope;
-import dev.bourse.gateway.identity.AccountClaim;
-import dev.bourse.gateway.identity.FirmMembership;
-import dev.bourse.gateway.identity.Key;
-import dev.bourse.gateway.identity.KycDocument;
-import dev.bourse.gateway.identity.User;
-import dev.bourse.gateway.identity.UserCredentials;
+import dev.bourse.gateway.users.identity.AccountClaim;
+import dev.bourse.gateway.users.identity.FirmMembership;
+import dev.bourse.gateway.users.identity.Key;
+import dev.bourse.gateway.users.identity.KycDocument;
+import dev.bourse.gateway.users.identity.User;
+import dev.bourse.gateway.users.identity.UserCredentials;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.limit.Network;
 import io.vertx.core.json.JsonArray;

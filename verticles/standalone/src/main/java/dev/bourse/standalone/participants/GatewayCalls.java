@@ -1,8 +1,8 @@
 package dev.bourse.standalone.participants;
 
 import dev.bourse.gateway.GatewayEndpoint;
-import dev.bourse.gateway.identity.Signatures;
-import dev.bourse.gateway.service.InternalUsers.Credentials;
+import dev.bourse.gateway.users.InternalUsers.Credentials;
+import dev.bourse.gateway.users.identity.Signatures;
 import dev.bourse.platform.bus.Retry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;

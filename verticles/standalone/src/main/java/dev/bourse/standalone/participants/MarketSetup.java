@@ -1,6 +1,6 @@
 package dev.bourse.standalone.participants;
 
-import dev.bourse.gateway.service.InternalUsers.Credentials;
+import dev.bourse.gateway.users.InternalUsers.Credentials;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

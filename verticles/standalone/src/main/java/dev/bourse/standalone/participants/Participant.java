@@ -1,6 +1,6 @@
 package dev.bourse.standalone.participants;
 
-import dev.bourse.gateway.service.InternalUsers.Credentials;
+import dev.bourse.gateway.users.InternalUsers.Credentials;
 import dev.bourse.platform.flow.Backoff;
 import dev.bourse.standalone.participants.OrderAction.Kind;
 import dev.bourse.standalone.participants.ParticipantOrders.Open;

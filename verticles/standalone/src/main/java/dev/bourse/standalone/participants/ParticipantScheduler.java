@@ -1,6 +1,6 @@
 package dev.bourse.standalone.participants;
 
-import dev.bourse.gateway.service.InternalUsers.Credentials;
+import dev.bourse.gateway.users.InternalUsers.Credentials;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;

@@ -1,0 +1,99 @@
+package dev.bourse.gateway.accounts;
+
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.port.DocumentStore;
+import dev.bourse.gateway.users.identity.AccountClaim;
+import dev.bourse.gateway.users.identity.KycDocument;
+import dev.bourse.gateway.users.identity.User;
+import dev.bourse.gateway.users.identity.Users;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/** Takes the files of the documents with which traders open an account, and shows them to operators. */
+public final class DocumentCalls {
+    private static final int MAX_ACCOUNT = (1 << 22) - 1;
+    private static final int SHA256_LENGTH = 64;
+
+    private final Vertx vertx;
+    private final Users users;
+    private final DocumentStore store;
+
+    public DocumentCalls(Vertx vertx, Users users, DocumentStore store) {
+        this.vertx = vertx;
+        this.users = users;
+        this.store = store;
+    }
+
+    /** Registers the handlers of these calls. */
+    public void addTo(Calls calls) {
+        calls.putIndependent(Call.SEND_DOCUMENT, this::send).putIndependent(Call.DOCUMENT, this::read);
+    }
+
+    private Future<Reply> send(Request request) {
+        String sha256 = request.parameters().text("sha256", SHA256_LENGTH);
+        User user = users.user(request.principal().user()).orElseThrow();
+        KycDocument document = document(Optional.of(user), sha256);
+        String content = String.valueOf(request.body().value("content"));
+        return vertx.executeBlocking(() -> decode(content, sha256), false)
+                .compose(file -> store.save(user.name(), sha256, file)
+                        .map(saved -> Reply.ok(new JsonObject()
+                                .put("fileName", document.fileName())
+                                .put("bytes", file.length)
+                                .put("sha256", sha256))));
+    }
+
+    private Future<Reply> read(Request request) {
+        int account = (int) request.parameters().whole("account", 1, MAX_ACCOUNT);
+        String sha256 = request.parameters().text("sha256", SHA256_LENGTH);
+        Optional<User> user = users.ofAccount(account);
+        KycDocument document = document(user, sha256);
+        return store.file(user.orElseThrow().name(), sha256)
+                .map(file -> Reply.ok(new JsonObject()
+                        .put("type", document.type())
+                        .put("fileName", document.fileName())
+                        .put(
+                                "content",
+                                Base64.getEncoder()
+                                        .encodeToString(file.orElseThrow(
+                                                () -> unknown("The trader has not sent the file yet"))))));
+    }
+
+    private static KycDocument document(Optional<User> user, String sha256) {
+        return user.flatMap(User::claim).map(AccountClaim::documents).stream()
+                .flatMap(documents -> documents.stream())
+                .filter(document -> document.sha256().equals(sha256))
+                .findFirst()
+                .orElseThrow(() -> unknown("The account has no document with this digest. POST /v1/account adds one"));
+    }
+
+    private static Problem unknown(String detail) {
+        return Problem.of(ErrorCode.UNKNOWN_DOCUMENT, detail).field("sha256");
+    }
+
+    private static byte[] decode(String content, String sha256) throws NoSuchAlgorithmException {
+        byte[] file;
+        try {
+            file = Base64.getDecoder().decode(content);
+        } catch (IllegalArgumentException invalid) {
+            throw Problem.of(ErrorCode.INVALID_FIELD, "content is not Base64").field("content");
+        }
+        String digest =
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(file));
+        if (!digest.equals(sha256)) {
+            throw Problem.of(ErrorCode.INVALID_FIELD, "The digest of content is " + digest + ", not " + sha256)
+                    .field("content");
+        }
+        return file;
+    }
+}

@@ -1,0 +1,241 @@
+package dev.bourse.gateway.accounts;
+
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.message.TransferKey;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.TransferState;
+import dev.bourse.exchange.protocol.TransferType;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.FirmRight;
+import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.json.Documents;
+import dev.bourse.gateway.json.RuleDocuments;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.Asset;
+import dev.bourse.gateway.model.Transfer;
+import dev.bourse.gateway.order.CommandOutcome;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.NewInstrument;
+import dev.bourse.gateway.order.Rejections;
+import dev.bourse.gateway.trading.ReadCalls;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Moves money and shares in and out. A payment service outside of the gateway pays approved transfers, so no call waits
+ * for it.
+ */
+public final class TransferCalls {
+    private static final int MAX_ACCOUNT = (1 << 22) - 1;
+    private static final int MAX_REASON_LENGTH = 36;
+    /** Maximum number of transfers that are checked for a page. */
+    private static final int MAX_CHECKED = 10_000;
+
+    private static final List<TransferState> DECISIONS =
+            List.of(TransferState.APPROVED, TransferState.PAID, TransferState.REFUSED);
+    private static final List<TransferState> STATES =
+            List.of(TransferState.REQUESTED, TransferState.APPROVED, TransferState.PAID, TransferState.REFUSED);
+    private static final List<TransferType> TYPES = List.of(TransferType.DEPOSIT, TransferType.WITHDRAWAL);
+
+    private final ExchangeService exchange;
+    private final AccountAccess accounts;
+
+    public TransferCalls(ExchangeService exchange, AccountAccess accounts) {
+        this.exchange = exchange;
+        this.accounts = accounts;
+    }
+
+    /** Registers the handlers of these calls. */
+    public void addTo(Calls calls) {
+        calls.put(Call.DEPOSIT, this::deposit)
+                .put(Call.REQUEST_DEPOSIT, this::requestDeposit)
+                .put(
+                        Call.WITHDRAW,
+                        request -> withdraw(request, accounts.named(request, Fields.ABSENT, FirmRight.TRANSFER)))
+                .put(Call.WITHDRAW_FEES, request -> withdraw(request, Accounts.EXCHANGE))
+                .put(Call.TRANSFERS, request -> exchange.caughtUp().map(caughtUp -> transfers(request)))
+                .put(Call.CHANGE_TRANSFER, request -> exchange.caughtUp().compose(caughtUp -> change(request)))
+                .put(Call.CORRECT_TRANSFER, request -> exchange.caughtUp().compose(caughtUp -> correct(request)))
+                .put(Call.APPROVAL_LIMIT, request -> exchange.caughtUp().map(caughtUp -> approvalLimit(request)))
+                .put(Call.SET_APPROVAL_LIMIT, this::setApprovalLimit);
+    }
+
+    private Future<Reply> deposit(Request request) {
+        Fields body = request.body();
+        int account =
+                accounts.account((int) body.whole("account", 1, MAX_ACCOUNT)).id();
+        Asset asset = asset(body);
+        return transfer(
+                body,
+                account,
+                exchange.commands().deposit(account, asset.id(), amount(body, asset), body.clientId("reference")));
+    }
+
+    private Future<Reply> requestDeposit(Request request) {
+        Fields body = request.body();
+        int account = accounts.named(request, Fields.ABSENT, FirmRight.TRANSFER);
+        Asset asset = asset(body);
+        return transfer(
+                body,
+                account,
+                exchange.commands()
+                        .announceDeposit(account, asset.id(), amount(body, asset), body.clientId("reference")));
+    }
+
+    private Future<Reply> withdraw(Request request, int account) {
+        Fields body = request.body();
+        Asset asset = asset(body);
+        return transfer(
+                body,
+                account,
+                exchange.commands().withdraw(account, asset.id(), amount(body, asset), body.clientId("reference")));
+    }
+
+    private Future<Reply> correct(Request request) {
+        Transfer corrected = transfer(request);
+        Fields body = request.body();
+        return transfer(
+                body,
+                corrected.account(),
+                exchange.commands()
+                        .correctTransfer(
+                                key(corrected),
+                                body.choice("type", TYPES),
+                                amount(body, corrected.terms().asset()),
+                                body.clientId("reference")));
+    }
+
+    /** Sends the command of a new transfer. A repeated command returns the earlier transfer. */
+    private Future<Reply> transfer(Fields body, int account, byte[] command) {
+        String reference = body.clientId("reference");
+        return exchange.submit(command).compose(answer -> {
+            RejectReason reason = CommandOutcome.of(answer, 0).rejection().orElse(null);
+            boolean repeated = reason == RejectReason.TRANSFER_REPEATED;
+            if (reason != null && !repeated) {
+                throw Rejections.problem(reason);
+            }
+            return exchange.reached(answer.lastOutput()).map(reached -> {
+                Transfer transfer = exchange.model()
+                        .transfers()
+                        .find(account, reference)
+                        .orElseThrow(() -> Problem.of(
+                                        ErrorCode.TRANSFER_REPEATED,
+                                        "The same transfer was made before, and is no longer stored here")
+                                .field("reference"));
+                JsonObject done = Documents.transfer(transfer)
+                        .mergeIn(Documents.balance(
+                                transfer.terms().asset(),
+                                accounts.account(account)
+                                        .balance(transfer.terms().asset())))
+                        .put("sequence", answer.lastOutput());
+                return repeated ? Reply.ok(done.put("repeated", true)) : Reply.created(done);
+            });
+        });
+    }
+
+    private Reply transfers(Request request) {
+        Fields parameters = request.parameters();
+        Optional<Account> account = request.principal().role() == Role.TRADER || parameters.has("account")
+                ? Optional.of(accounts.readSingle(request.principal(), parameters))
+                : Optional.empty();
+        Predicate<Transfer> filter = filter(parameters);
+        long before = parameters.whole("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
+        int limit = ReadCalls.limit(parameters);
+        Iterator<Transfer> newestFirst = account.map(
+                        owner -> exchange.model().transfers().before(owner.id(), before))
+                .orElseGet(() -> exchange.model().transfers().before(before))
+                .iterator();
+        JsonArray found = new JsonArray();
+        long last = 0;
+        int checked = 0;
+        while (newestFirst.hasNext() && found.size() < limit && checked++ < MAX_CHECKED) {
+            Transfer transfer = newestFirst.next();
+            last = transfer.id();
+            if (filter.test(transfer)) {
+                found.add(Documents.transfer(transfer));
+            }
+        }
+        JsonObject page = new JsonObject()
+                .put("transfers", found)
+                .put("sequence", exchange.model().applied());
+        return Reply.ok(newestFirst.hasNext() ? page.put("next", String.valueOf(last)) : page);
+    }
+
+    private Predicate<Transfer> filter(Fields parameters) {
+        TransferState state = parameters.choice("status", STATES, TransferState.NULL_VAL);
+        TransferType type = parameters.choice("type", TYPES, TransferType.NULL_VAL);
+        long start = parameters.whole("startTime", 0, Long.MAX_VALUE, 0);
+        long end = parameters.whole("endTime", 0, Long.MAX_VALUE, Long.MAX_VALUE);
+        if (start >= end) {
+            throw parameters.invalid("endTime", "a time after startTime");
+        }
+        return transfer -> (state == TransferState.NULL_VAL || transfer.state() == state)
+                && (type == TransferType.NULL_VAL || transfer.terms().type() == type)
+                && transfer.createdMicros() >= start
+                && transfer.createdMicros() < end;
+    }
+
+    /** Sets the state of a transfer. The state that it already has is no error, so the call can be repeated. */
+    private Future<Reply> change(Request request) {
+        Transfer transfer = transfer(request);
+        Fields body = request.body();
+        TransferState next = body.choice("status", DECISIONS);
+        byte[] command =
+                exchange.commands().changeTransfer(key(transfer), next, body.text("reason", MAX_REASON_LENGTH, ""));
+        return exchange.submit(command).compose(answer -> {
+            RejectReason reason = CommandOutcome.of(answer, 0).rejection().orElse(null);
+            if (reason != null && reason != RejectReason.TRANSFER_REPEATED) {
+                throw Rejections.problem(reason);
+            }
+            return exchange.reached(answer.lastOutput()).map(reached -> Reply.ok(Documents.transfer(transfer)));
+        });
+    }
+
+    private Reply approvalLimit(Request request) {
+        Asset asset = asset(request.parameters());
+        long units = exchange.model().transfers().approvalLimit(asset);
+        return Reply.ok(new JsonObject().put("amount", asset.text(units)));
+    }
+
+    private Future<Reply> setApprovalLimit(Request request) {
+        Asset asset = asset(request.parameters());
+        Object amount = request.body().value("amount");
+        long units = asset.step().count("amount", amount);
+        return exchange.reply(
+                exchange.commands().setApprovalLimit(asset.id(), units),
+                answer -> Reply.ok(RuleDocuments.approvalLimit(answer, asset).put("sequence", answer.lastOutput())));
+    }
+
+    private Transfer transfer(Request request) {
+        long id = request.parameters().whole("id", 1, Long.MAX_VALUE);
+        return exchange.model()
+                .transfers()
+                .find(id)
+                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_TRANSFER, "The transfer " + id + " is not stored here")
+                        .field("id"));
+    }
+
+    private Asset asset(Fields fields) {
+        return NewInstrument.asset(fields, "asset", exchange.model());
+    }
+
+    private static long amount(Fields body, Asset asset) {
+        return asset.step().count("amount", body.value("amount"));
+    }
+
+    private static TransferKey key(Transfer transfer) {
+        return new TransferKey(transfer.account(), transfer.id(), transfer.reference());
+    }
+}

@@ -1,0 +1,205 @@
+package dev.bourse.gateway.call;
+
+import dev.bourse.gateway.access.FirmRight;
+import dev.bourse.gateway.access.FirmRole;
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.Firm;
+import dev.bourse.gateway.model.Order;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.OrderReference;
+import dev.bourse.gateway.users.identity.AccountClaim;
+import dev.bourse.gateway.users.identity.Affiliation;
+import dev.bourse.gateway.users.identity.FirmMembership;
+import dev.bourse.gateway.users.identity.User;
+import dev.bourse.gateway.users.identity.Users;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import java.util.Arrays;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which accounts a caller may use, for all protocols. A trader has an own account, or a role for accounts of a
+ * firm. Rights can change at any time, so callers must not store the answers.
+ */
+public final class AccountAccess {
+    private static final int MAX_ACCOUNT = (1 << 22) - 1;
+
+    private final Users users;
+    private final ExchangeService exchange;
+
+    public AccountAccess(Users users, ExchangeService exchange) {
+        this.users = users;
+        this.exchange = exchange;
+    }
+
+    /** The number that stands for all accounts of a trader: that of the firm, or of the own account. */
+    public int home(Principal principal) {
+        return switch (affiliation(principal)) {
+            case AccountClaim claim -> claim.account();
+            case FirmMembership member -> member.firm();
+            case null ->
+                throw Problem.of(ErrorCode.NO_ACCOUNT, "The user has no account yet. POST /v1/account opens one");
+        };
+    }
+
+    /**
+     * The account or firm whose cancel timer covers the orders of a connection. A firm has few timers, so only members
+     * who trade for several accounts get one.
+     */
+    public int timerOwner(Principal principal) {
+        if (!(affiliation(principal) instanceof FirmMembership member)) {
+            return home(principal);
+        }
+        int any = trading(principal, member.accounts().stream().findAny().orElse(member.firm()));
+        return member.accounts().size() == 1 ? any : member.firm();
+    }
+
+    /** Whether the caller may place, change and cancel the orders of an account. */
+    public boolean mayTrade(Principal principal, int account) {
+        return may(principal, FirmRight.TRADE, account);
+    }
+
+    /** Whether the caller may see an account. */
+    public boolean mayRead(Principal principal, int account) {
+        return may(principal, FirmRight.READ, account);
+    }
+
+    /** The account that an order names, or the caller's only one for 0. Fails if the caller may not trade for it. */
+    public int trading(Principal principal, int named) {
+        return require(principal, FirmRight.TRADE, named == 0 ? only(principal) : named);
+    }
+
+    /** The account that a request names, otherwise the caller's only one. Fails if the caller may not trade for it. */
+    public int trading(Request request) {
+        return named(request, request.body(), FirmRight.TRADE);
+    }
+
+    /** The named account, or the caller's only one for 0. Fails if the caller may not cancel its orders. */
+    public int cancelling(Principal principal, int named) {
+        return require(principal, FirmRight.CANCEL, named == 0 ? only(principal) : named);
+    }
+
+    /** The account in some fields of a request or in its parameters, otherwise the caller's only one. */
+    public int named(Request request, Fields fields, FirmRight right) {
+        Fields naming = fields.has("account") ? fields : request.parameters();
+        Principal principal = request.principal();
+        return require(principal, right, naming.has("account") ? number(naming, "account") : only(principal));
+    }
+
+    /** The account to read. Without the parameter {@code account}, this is a trader's whole firm or only account. */
+    public Account read(Principal principal, Fields parameters) {
+        if (parameters.has("account") || principal.role() != Role.TRADER) {
+            return account(require(principal, FirmRight.READ, number(parameters, "account")));
+        }
+        boolean restricted = membership(principal)
+                .filter(member -> !member.accounts().isEmpty())
+                .isPresent();
+        return account(require(principal, FirmRight.READ, restricted ? only(principal) : home(principal)));
+    }
+
+    /** The account to read, for calls that have no answer for a whole firm. */
+    public Account readSingle(Principal principal, Fields parameters) {
+        Account account = read(principal, parameters);
+        if (account.isFirm()) {
+            throw Problem.of(ErrorCode.ACCOUNT_IS_FIRM).field("account");
+        }
+        return account;
+    }
+
+    /** The firm in the path of a request. A trader must be one of its administrators. */
+    public Firm managedFirm(Request request) {
+        int firm = number(request.parameters(), "firm");
+        if (request.principal().role() == Role.TRADER) {
+            require(request.principal(), FirmRight.MANAGE, firm);
+        }
+        return exchange.model().firms().get(firm);
+    }
+
+    /** Returns the number of an account, or fails if the caller lacks a right to it. */
+    public int require(Principal principal, FirmRight right, int account) {
+        if (may(principal, right, account)) {
+            return account;
+        }
+        Optional<FirmMembership> member = membership(principal);
+        if (member.isPresent() ? !member.get().role().has(right) : supervises(right)) {
+            throw Problem.of(
+                    ErrorCode.FIRM_RIGHT_MISSING,
+                    "The call needs one of these roles in the account's firm: "
+                            + Arrays.stream(FirmRole.values())
+                                    .filter(role -> role.has(right))
+                                    .map(Fields::word)
+                                    .toList());
+        }
+        String allowed = member.isPresent()
+                ? "GET /v1/accounts lists the allowed ones"
+                : "The own account is " + home(principal);
+        throw Problem.of(ErrorCode.NOT_ALLOWED, "The user has no access to the account " + account + ". " + allowed)
+                .field("account");
+    }
+
+    public Optional<FirmMembership> membership(Principal principal) {
+        return users.user(principal.user()).flatMap(User::membership);
+    }
+
+    public static int number(Fields fields, String name) {
+        return (int) fields.whole(name, 0, MAX_ACCOUNT);
+    }
+
+    private boolean may(Principal principal, FirmRight right, int account) {
+        return switch (principal.role()) {
+            case PUBLIC -> false;
+            case AUDITOR -> right == FirmRight.READ;
+            case OPERATOR -> right == FirmRight.READ || supervises(right);
+            case TRADER ->
+                switch (affiliation(principal)) {
+                    case AccountClaim claim -> claim.account() == account && !supervises(right);
+                    case FirmMembership member ->
+                        member.grants(right, account)
+                                && exchange.model().firms().firmOf(account) == member.firm();
+                    case null -> false;
+                };
+        };
+    }
+
+    /** Operators have these rights to all accounts, and the owner of an account does not. */
+    private static boolean supervises(FirmRight right) {
+        return right == FirmRight.LIMIT || right == FirmRight.MANAGE;
+    }
+
+    private int only(Principal principal) {
+        if (!(affiliation(principal) instanceof FirmMembership member)) {
+            return home(principal);
+        }
+        if (member.accounts().size() != 1) {
+            throw Problem.of(
+                            ErrorCode.MISSING_FIELD,
+                            "account is missing. GET /v1/accounts lists the accounts of the user")
+                    .field("account");
+        }
+        return member.accounts().iterator().next();
+    }
+
+    private @Nullable Affiliation affiliation(Principal principal) {
+        return users.user(principal.user()).flatMap(User::affiliation).orElse(null);
+    }
+
+    /** The account with the given number. */
+    public Account account(int id) {
+        return exchange.model()
+                .account(id)
+                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ACCOUNT, "The account " + id + " does not exist")
+                        .field("account"));
+    }
+
+    /** An order of an account. Orders of other accounts look like unknown ones. */
+    public Order order(int account, OrderReference name) {
+        return exchange.model()
+                .account(account)
+                .flatMap(name::in)
+                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ORDER, "The account has no stored order " + name)
+                        .field("id"));
+    }
+}

@@ -1,0 +1,272 @@
+package dev.bourse.gateway.call;
+
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.access.Scope;
+import dev.bourse.gateway.audit.AuditEntry;
+import dev.bourse.gateway.audit.AuditEntry.Outcome;
+import dev.bourse.gateway.audit.AuditQuery;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.port.AuditLog;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records calls in the audit log: all calls of operators except monitoring, changes by members of firms except orders,
+ * and calls of any user that concern credentials. An operator's call is on disk before it is executed, and is rejected
+ * if it cannot be recorded. Runs on the gateway's context.
+ */
+public final class Audit {
+    private static final Pattern SECRET = Pattern.compile("(?i)password|secret|token|signature|content");
+    private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
+    private static final int MAX_NAME_LENGTH = 64;
+    /** Public calls with these statuses are not recorded, because nothing was executed. Rate limits count them. */
+    private static final Set<Integer> NOT_EXECUTED = Set.of(400, 413, 429, 503);
+
+    /** Calls that are executed while the log cannot be written. They are recorded afterwards. */
+    private static final Set<Call> URGENT =
+            EnumSet.of(Call.LOG_OUT, Call.KILL_SWITCH, Call.HALT_MARKET, Call.CHANGE_PHASE, Call.CANCEL_INSTRUMENT);
+
+    private static final List<String> READS = EnumSet.allOf(Call.class).stream()
+            .filter(call -> call.scope() == Scope.READ)
+            .map(Call::operation)
+            .toList();
+    /** Calls that concern only the look of the caller's own page. */
+    private static final Set<Call> PERSONAL =
+            EnumSet.of(Call.PREFERENCES, Call.PREFERENCE, Call.SAVE_PREFERENCE, Call.DELETE_PREFERENCE);
+
+    /** A console repeats these calls each second. They read no data of users. */
+    private static final Set<Call> MONITORING =
+            EnumSet.of(Call.SYSTEM, Call.QUEUES, Call.LATENCY, Call.BURSTS, Call.BREACHES, Call.BREACH, Call.KILLS);
+
+    /** Calls that are recorded if a member of a firm makes them. */
+    private static final Set<Call> OF_FIRMS = EnumSet.of(
+            Call.OPEN_FIRM_ACCOUNTS,
+            Call.CLOSE_ACCOUNT,
+            Call.SET_ACCOUNT_LIMITS,
+            Call.KILL_SWITCH,
+            Call.ALLOCATE,
+            Call.END_GIVE_UP,
+            Call.REQUEST_DEPOSIT,
+            Call.WITHDRAW);
+
+    private final AuditLog log;
+    private final ChangedValues values;
+    private final Clock clock;
+
+    public Audit(AuditLog log, ChangedValues values, Clock clock) {
+        this.log = log;
+        this.values = values;
+        this.clock = clock;
+    }
+
+    /** Records that a client of another protocol has begun a session. */
+    public void recordLogon(Principal principal, Address from, String call, String session) {
+        AuditEntry.Caller caller = new AuditEntry.Caller(
+                principal.user(), principal.role().word(), principal.credential(), from.toString());
+        log.addEventually(new AuditEntry(
+                0,
+                clock.millis(),
+                caller,
+                call,
+                new JsonObject().put("session", session).encode(),
+                new Outcome(200, "", "", "")));
+    }
+
+    /** Executes a call, and records it if it belongs in the log. */
+    Future<Reply> record(Call call, Request request, Supplier<Future<Reply>> answer) {
+        Principal principal = request.principal();
+        if (PERSONAL.contains(call) || !isRecorded(call, principal)) {
+            return answer.get();
+        }
+        AuditEntry entry = entry(call, request);
+        if (principal.role() == Role.PUBLIC) {
+            return recordAfterwards(entry, call, request, answer);
+        }
+        return log.add(entry).transform(added -> {
+            if (added.succeeded()) {
+                return execute(call, request, answer, outcome -> {
+                    log.end(entry.numbered(added.result()).ended(outcome));
+                    return Future.succeededFuture();
+                });
+            }
+            return call.scope() == Scope.READ || URGENT.contains(call)
+                    ? recordAfterwards(entry, call, request, answer)
+                    : Future.failedFuture(added.cause());
+        });
+    }
+
+    private Future<Reply> recordAfterwards(
+            AuditEntry entry, Call call, Request request, Supplier<Future<Reply>> answer) {
+        boolean open = request.principal().role() == Role.PUBLIC;
+        return execute(
+                call,
+                request,
+                answer,
+                outcome -> open && NOT_EXECUTED.contains(outcome.status())
+                        ? Future.succeededFuture()
+                        : log.addEventually(entry.ended(outcome)));
+    }
+
+    /** Completes with the answer after its outcome was recorded. */
+    private Future<Reply> execute(
+            Call call, Request request, Supplier<Future<Reply>> answer, Function<Outcome, Future<Void>> recorded) {
+        Optional<JsonObject> before = values.of(call, request);
+        return answer.get().transform(result -> {
+            Reply reply = result.result();
+            Future<Reply> same =
+                    result.succeeded() ? Future.succeededFuture(reply) : Future.failedFuture(result.cause());
+            Outcome outcome =
+                    reply == null ? failure(result.cause()) : success(reply, before, values.of(call, request));
+            return recorded.apply(outcome).compose(done -> same);
+        });
+    }
+
+    /** Answers queries of the log. */
+    Future<Reply> read(Request request) {
+        return readSince(request.parameters(), request.parameters().whole("startTime", 0, Long.MAX_VALUE, 0) / 1_000);
+    }
+
+    /** Answers a query of the entries from a time on. */
+    public Future<Reply> readSince(Fields parameters, long startMillis) {
+        AuditQuery query = new AuditQuery(
+                startMillis,
+                parameters.whole("endTime", 0, Long.MAX_VALUE, Long.MAX_VALUE) / 1_000,
+                parameters.text("user", MAX_NAME_LENGTH, ""),
+                parameters.text("call", MAX_NAME_LENGTH, ""),
+                parameters.text("show", MAX_NAME_LENGTH, "all").equals("changes") ? READS : List.of(),
+                new AuditQuery.Paging(
+                        parameters.text("order", MAX_NAME_LENGTH, "oldest").equals("newest"),
+                        parameters.whole("after", 0, Long.MAX_VALUE, 0),
+                        (int) parameters.whole("limit", 1, 1_000, 100)));
+        return log.read(query).map(page -> {
+            JsonArray entries = new JsonArray();
+            page.entries().forEach(entry -> entries.add(document(entry)));
+            JsonObject body = new JsonObject().put("entries", entries);
+            return Reply.ok(page.next() > 0 ? body.put("next", page.next()) : body);
+        });
+    }
+
+    /** Checks whether the log is as it was written. */
+    Future<Reply> check(Request request) {
+        return log.check(request.parameters().whole("after", 0, Long.MAX_VALUE, 0))
+                .map(check -> {
+                    JsonObject body = new JsonObject()
+                            .put("intact", check.fault().isEmpty())
+                            .put("last", check.last())
+                            .put("hash", check.hash());
+                    if (!check.fault().isEmpty()) {
+                        body.put("broken", check.last() + 1).put("fault", check.fault());
+                    }
+                    return Reply.ok(check.next() > 0 ? body.put("next", check.next()) : body);
+                });
+    }
+
+    private boolean isRecorded(Call call, Principal principal) {
+        // The refresh of a session is no new information.
+        return (call.scope() == Scope.CREDENTIALS && call != Call.REFRESH)
+                || (OF_FIRMS.contains(call) && values.isMember(principal.user()))
+                || (principal.role() == Role.OPERATOR && !call.allows(Role.PUBLIC) && !MONITORING.contains(call));
+    }
+
+    private AuditEntry entry(Call call, Request request) {
+        JsonObject parameters = new JsonObject();
+        add(parameters, request.parameters().all());
+        add(parameters, request.body().all());
+        Principal principal = request.principal();
+        Object named = request.body().all().get("user");
+        String user = principal.user().isEmpty() && named instanceof String name ? name : principal.user();
+        return new AuditEntry(
+                0,
+                clock.millis(),
+                new AuditEntry.Caller(
+                        CONTROL.matcher(user.substring(0, Math.min(MAX_NAME_LENGTH, user.length())))
+                                .replaceAll("?"),
+                        principal.role().word(),
+                        principal.credential(),
+                        request.address().toString()),
+                call.operation(),
+                parameters.encode(),
+                Outcome.UNKNOWN);
+    }
+
+    private static void add(JsonObject to, Map<String, ? extends @Nullable Object> fields) {
+        fields.forEach((name, value) -> to.put(name, SECRET.matcher(name).find() ? "not recorded" : shown(value)));
+    }
+
+    private static @Nullable Object shown(@Nullable Object value) {
+        return switch (value) {
+            case Map<?, ?> object -> {
+                JsonObject shown = new JsonObject();
+                object.forEach((name, field) -> add(shown, Map.of(String.valueOf(name), field == null ? "" : field)));
+                yield shown;
+            }
+            case List<?> list -> {
+                JsonArray shown = new JsonArray();
+                list.forEach(item -> shown.add(shown(item)));
+                yield shown;
+            }
+            case Boolean flag -> flag;
+            case null -> null;
+            default -> String.valueOf(value);
+        };
+    }
+
+    private static Outcome success(Reply reply, Optional<JsonObject> before, Optional<JsonObject> after) {
+        Object replied = reply.body().getValue("before");
+        return replied instanceof JsonObject old && reply.body().getValue("after") instanceof JsonObject changed
+                ? new Outcome(reply.status(), "", old.encode(), changed.encode())
+                : new Outcome(
+                        reply.status(),
+                        "",
+                        before.map(JsonObject::encode).orElse(""),
+                        after.map(JsonObject::encode).orElse(""));
+    }
+
+    private static Outcome failure(Throwable fault) {
+        return fault instanceof Problem problem
+                ? new Outcome(problem.code().status(), problem.code().word(), "", "")
+                : new Outcome(500, "internal", "", "");
+    }
+
+    private static JsonObject document(AuditEntry entry) {
+        JsonObject document = new JsonObject()
+                .put("number", entry.number())
+                .put("time", entry.timeMillis() * 1_000)
+                .put("user", entry.caller().user())
+                .put("role", entry.caller().role())
+                .put("credential", entry.caller().credential())
+                .put("address", entry.caller().address())
+                .put("call", entry.call())
+                .put("parameters", new JsonObject(entry.parameters()));
+        if (entry.outcome().status() > 0) {
+            document.put("status", entry.outcome().status());
+        }
+        put(document, "oldValue", entry.outcome().oldValue());
+        put(document, "newValue", entry.outcome().newValue());
+        return entry.outcome().code().isEmpty()
+                ? document
+                : document.put("code", entry.outcome().code());
+    }
+
+    private static void put(JsonObject document, String name, String json) {
+        if (!json.isEmpty()) {
+            document.put(name, new JsonObject(json));
+        }
+    }
+}

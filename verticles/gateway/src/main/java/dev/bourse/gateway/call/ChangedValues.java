@@ -1,0 +1,89 @@
+package dev.bourse.gateway.call;
+
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.json.Documents;
+import dev.bourse.gateway.json.FirmDocuments;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.users.identity.AccountClaim;
+import dev.bourse.gateway.users.identity.Key;
+import dev.bourse.gateway.users.identity.User;
+import dev.bourse.gateway.users.identity.Users;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Optional;
+
+/**
+ * What a call changes, for the audit log. It is read before and after the call. The answers of other calls have the
+ * fields {@code before} and {@code after} already.
+ */
+public final class ChangedValues {
+    private final Users users;
+    private final ExchangeService exchange;
+
+    public ChangedValues(Users users, ExchangeService exchange) {
+        this.users = users;
+        this.exchange = exchange;
+    }
+
+    /** The present value of what a call changes, empty if there is none or the call changes nothing. */
+    Optional<JsonObject> of(Call call, Request request) {
+        return switch (call) {
+            case CREATE_KEY, REVOKE_KEY, CHANGE_PASSWORD ->
+                user(request.principal().user());
+            case CREATE_USER, ADD_MEMBER -> user(text(request.body(), "user"));
+            case CHANGE_USER, CHANGE_MEMBER, CHANGE_ROLE, RESET_PASSWORD, END_SESSIONS, REVOKE_USER_KEY ->
+                user(text(request.parameters(), "user"));
+            case VERIFY, KILL_SWITCH -> account(text(request.parameters(), "account"));
+            case DEPOSIT -> account(text(request.body(), "account"));
+            case CHANGE_TRANSFER -> transfer(text(request.parameters(), "id"));
+            case CHANGE_PHASE ->
+                exchange.model()
+                        .instrument(text(request.parameters(), "symbol"))
+                        .map(Documents::instrument);
+            default -> Optional.empty();
+        };
+    }
+
+    boolean isMember(String user) {
+        return users.user(user).flatMap(User::membership).isPresent();
+    }
+
+    private Optional<JsonObject> user(String name) {
+        return users.user(name).map(ChangedValues::document);
+    }
+
+    private Optional<JsonObject> account(String number) {
+        return number.matches("\\d{1,9}")
+                ? exchange.model()
+                        .account(Integer.parseInt(number))
+                        .map(account -> account.isFirm()
+                                ? FirmDocuments.summary(account)
+                                : Documents.account(account, exchange.model()))
+                : Optional.empty();
+    }
+
+    private Optional<JsonObject> transfer(String id) {
+        return id.matches("\\d{1,18}")
+                ? exchange.model().transfers().find(Long.parseLong(id)).map(Documents::transfer)
+                : Optional.empty();
+    }
+
+    private static JsonObject document(User user) {
+        JsonObject json = new JsonObject()
+                .put("role", user.role().word())
+                .put("enabled", user.enabled())
+                .put(
+                        "keys",
+                        new JsonArray(
+                                user.credentials().keys().stream().map(Key::id).toList()))
+                // A higher number means that the sessions have ended.
+                .put("sessionGeneration", user.credentials().generation());
+        user.claim().map(AccountClaim::account).ifPresent(account -> json.put("account", account));
+        user.membership().ifPresent(member -> json.put("membership", FirmDocuments.membership(member)));
+        return json;
+    }
+
+    private static String text(Fields fields, String name) {
+        return String.valueOf(fields.all().get(name));
+    }
+}

@@ -1,0 +1,284 @@
+package dev.bourse.gateway.call;
+
+import dev.bourse.exchange.follow.ModelSnapshots;
+import dev.bourse.exchange.output.LastOutput;
+import dev.bourse.exchange.output.NumberedOutputConsumer;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.gateway.model.AccountEvent;
+import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.gateway.order.CommandOutcome;
+import dev.bourse.gateway.order.Commands;
+import dev.bourse.gateway.order.CommittedAnswer;
+import dev.bourse.gateway.order.Rejections;
+import dev.bourse.gateway.port.Exchange;
+import dev.bourse.gateway.port.OutputQueue;
+import dev.bourse.gateway.port.Outputs;
+import dev.bourse.platform.flow.Backoff;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Telemetry;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.agrona.DirectBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends commands to the exchange, and maintains the read model of its outputs. Commands in flight are limited, and have
+ * a timeout. Callers can wait until the model has the outputs of a command. Runs on the gateway's context.
+ */
+public final class ExchangeService implements Outputs.Owner {
+    private static final Logger LOG = LoggerFactory.getLogger(ExchangeService.class);
+
+    private final Backoff pauses =
+            new Backoff(Duration.ofMillis(100), Duration.ofMillis(400), ThreadLocalRandom.current());
+    private final Context context;
+    private final Vertx vertx;
+    private final Exchange exchange;
+    private final Limits limits;
+    private volatile ReadModel model;
+    private LastOutput last = new LastOutput();
+    private final Commands commands = new Commands();
+    private final OutputWaiters waiting = new OutputWaiters();
+    private final Queue<Consumer<AccountEvent>> listeners = new ArrayDeque<>();
+    private final Queue<NumberedOutputConsumer> followers = new ArrayDeque<>();
+    private final Queue<Runnable> replaced = new ArrayDeque<>();
+    private final Counter unanswered;
+    private final Counter overloaded;
+    private int inFlight;
+    private long answered;
+    private boolean startKnown;
+    private boolean current;
+    private boolean closed;
+    private String failure = "";
+
+    /**
+     * Limits of the service.
+     *
+     * @param maxInFlight commands without an answer, and callers that wait for the model
+     * @param timeout of a command, and of the wait for the model
+     * @param bounds how much history the model stores
+     */
+    public record Limits(int maxInFlight, Duration timeout, ReadModel.Bounds bounds) {}
+
+    public ExchangeService(Context context, Vertx vertx, Exchange exchange, Limits limits, Telemetry telemetry) {
+        this.context = context;
+        this.vertx = vertx;
+        this.exchange = exchange;
+        this.limits = limits;
+        model = newModel();
+        unanswered = telemetry.counter("gateway.commands.unanswered", "commands whose outcome is unknown");
+        overloaded = telemetry.counter("gateway.commands.refused", "commands rejected because too many were in flight");
+        telemetry.gauge("gateway.commands.under.way", "commands in flight", () -> inFlight);
+        telemetry.gauge("gateway.model.applied", "number of the last output in the read model", () -> model.applied());
+        telemetry.gauge(
+                "gateway.model.since", "output after which the history is complete, 0 for all", () -> model.since());
+        telemetry.gauge("gateway.model.orders", "orders in the read model", () -> model.orderCount());
+        telemetry.gauge("gateway.model.events", "events in the read model", () -> model.eventCount());
+    }
+
+    /** The read model of the exchange. */
+    public ReadModel model() {
+        return model;
+    }
+
+    /** Encodes commands. */
+    public Commands commands() {
+        return commands;
+    }
+
+    /** Adds a listener that gets each event of the model. */
+    public void listen(Consumer<AccountEvent> listener) {
+        listeners.add(listener);
+    }
+
+    /**
+     * Asks the exchange for its last output, and retries until it answers. The model must have this output before the
+     * gateway answers queries.
+     */
+    public void begin() {
+        submit(commands.tick()).onSuccess(answer -> startKnown = true).onFailure(failed -> {
+            if (!closed) {
+                vertx.setTimer(pauses.nextMillis(), again -> begin());
+            }
+        });
+    }
+
+    /** Adds a listener that gets each output after the model has applied it. */
+    public void onOutputs(NumberedOutputConsumer listener) {
+        followers.add(listener);
+    }
+
+    /** Ends the retries. */
+    public void close() {
+        closed = true;
+    }
+
+    /** Returns true if the model has all outputs from before the gateway's start, and still gets new ones. */
+    public boolean isCurrent() {
+        current |= startKnown && model.applied() >= answered;
+        return current && failure.isEmpty();
+    }
+
+    /** Rejects a call while the model lacks outputs from before the gateway's start. */
+    public void requireCurrent() {
+        if (!isCurrent()) {
+            throw ExchangeProblems.behind();
+        }
+    }
+
+    /** Why the model gets no more outputs, empty if it does. */
+    public String failure() {
+        return failure;
+    }
+
+    /** Sends a command. Completes on the gateway's context, and fails with the error for the client. */
+    public Future<CommittedAnswer> submit(byte[] command) {
+        return send(1, () -> exchange.submit(command), CommittedAnswer::lastOutput);
+    }
+
+    /** Sends one or more commands that are applied with no other command in between. */
+    public Future<List<CommittedAnswer>> submitTogether(List<byte[]> group) {
+        return send(
+                group.size(),
+                () -> exchange.submitTogether(group),
+                all -> all.getLast().lastOutput());
+    }
+
+    private <T> Future<T> send(int count, Supplier<Future<T>> sending, ToLongFunction<T> lastOutput) {
+        if (inFlight >= limits.maxInFlight()) {
+            overloaded.increment();
+            return Future.failedFuture(Problem.of(
+                            ErrorCode.OVERLOADED,
+                            "Too many commands are in flight. Nothing was executed, retry the request")
+                    .retryAfter(1));
+        }
+        inFlight += count;
+        Promise<T> promise = Promise.promise();
+        long timer =
+                vertx.setTimer(limits.timeout().toMillis(), fired -> fail(promise, ExchangeProblems.unknownOutcome()));
+        sending.get()
+                .onComplete(result -> context.runOnContext(called -> {
+                    inFlight -= count;
+                    vertx.cancelTimer(timer);
+                    if (result.succeeded()) {
+                        answered = Math.max(answered, lastOutput.applyAsLong(result.result()));
+                        promise.tryComplete(result.result());
+                    } else {
+                        fail(promise, ExchangeProblems.of(result.cause()));
+                    }
+                }));
+        return promise.future();
+    }
+
+    /** Sends a command. Fails if the exchange rejects it. */
+    public Future<CommittedAnswer> execute(byte[] command) {
+        return submit(command).compose(answer -> {
+            RejectReason reason = CommandOutcome.of(answer, 0).rejection().orElse(null);
+            return reason == null ? Future.succeededFuture(answer) : Future.failedFuture(Rejections.problem(reason));
+        });
+    }
+
+    /** Waits until the model has an output. Callers that wait for the same one continue in their order. */
+    public Future<Void> reached(long number) {
+        if (model.applied() >= number && !waiting.hasAnyUpTo(number)) {
+            return Future.succeededFuture();
+        }
+        if (waiting.size() >= limits.maxInFlight()) {
+            overloaded.increment();
+            return Future.failedFuture(ExchangeProblems.behind());
+        }
+        Promise<Void> promise = Promise.promise();
+        OutputWaiters.Waiter entry = waiting.add(number, promise::tryComplete);
+        long timer = vertx.setTimer(limits.timeout().toMillis(), fired -> {
+            waiting.remove(entry);
+            promise.tryFail(ExchangeProblems.behind());
+        });
+        return promise.future().onComplete(reached -> vertx.cancelTimer(timer));
+    }
+
+    /** Waits until the model has the outputs of all answered commands, so that clients see their own changes. */
+    public Future<Void> caughtUp() {
+        return reached(answered);
+    }
+
+    /** Sends a command, and creates the reply once the model has all of its outputs. */
+    public Future<Reply> reply(byte[] command, Function<CommittedAnswer, Reply> reply) {
+        return execute(command).compose(answer -> reached(answer.lastOutput()).map(reached -> reply.apply(answer)));
+    }
+
+    /**
+     * Adds a listener that is called when a new model replaces one that was in use. Objects of the old model are then
+     * out of date.
+     */
+    public void onReplaced(Runnable listener) {
+        replaced.add(listener);
+    }
+
+    /** Takes a snapshot of the model if one is due. The queue holds the outputs until it is complete. */
+    public void snapshot(ModelSnapshots snapshots, OutputQueue queue) {
+        if (failure.isEmpty() && snapshots.isDue(last.number())) {
+            queue.hold();
+            snapshots.take(model, last, () -> context.runOnContext(released -> queue.release()));
+        }
+    }
+
+    @Override
+    public ReadModel newModel() {
+        return new ReadModel(limits.bounds(), event -> listeners.forEach(listener -> listener.accept(event)));
+    }
+
+    @Override
+    public void onOutput(long number, DirectBuffer buffer, int offset, int length) {
+        if (!failure.isEmpty()) {
+            return;
+        }
+        try {
+            model.onOutput(buffer, offset, length);
+        } catch (RuntimeException cause) {
+            onEnd(cause);
+            return;
+        }
+        last.take(number, buffer, offset, length);
+        followers.forEach(follower -> follower.onOutput(number, buffer, offset, length));
+        waiting.wake(number);
+    }
+
+    @Override
+    public void adopt(ReadModel fresh) {
+        boolean wasUsed = model.applied() > 0;
+        model = fresh;
+        last = new LastOutput();
+        current = false;
+        if (wasUsed) {
+            replaced.forEach(Runnable::run);
+        }
+        waiting.wake(fresh.applied());
+    }
+
+    @Override
+    public void onEnd(RuntimeException cause) {
+        LOG.error("the gateway can no longer follow the exchange, restart it", cause);
+        failure = String.valueOf(cause.getMessage());
+    }
+
+    private void fail(Promise<?> promise, Throwable cause) {
+        boolean isFirst = promise.tryFail(cause);
+        if (isFirst && cause instanceof Problem problem && problem.code() == ErrorCode.UNKNOWN_OUTCOME) {
+            unanswered.increment();
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package dev.bourse.gateway.call;
+
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.http.limit.Address;
+
+/**
+ * A call and its caller.
+ *
+ * @param principal the caller
+ * @param address the client's address
+ * @param parameters of path and query, all as text
+ * @param body the fields of the body
+ * @param connectionId the WebSocket connection if it cancels its orders on disconnect, otherwise 0
+ */
+public record Request(Principal principal, Address address, Fields parameters, Fields body, long connectionId) {
+    /** A call whose orders do not depend on a connection. */
+    public Request(Principal principal, Address address, Fields parameters, Fields body) {
+        this(principal, address, parameters, body, 0);
+    }
+}

@@ -1,0 +1,156 @@
+package dev.bourse.gateway.firms;
+
+import dev.bourse.exchange.protocol.AllocationState;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.state.Allocation;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.FirmRight;
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.json.FirmDocuments;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.FirmDirectory;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.order.CommandOutcome;
+import dev.bourse.gateway.order.CommittedAnswer;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.Rejections;
+import dev.bourse.gateway.trading.CommandBatches;
+import dev.bourse.gateway.trading.OrderCalls.Prepared;
+import dev.bourse.gateway.trading.ReadCalls;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Function;
+
+/** Allocates the trades of block accounts, and answers give-ups. All changes can be repeated safely. */
+public final class AllocationCalls {
+    private static final int MAX_ITEMS = 100;
+    /** Maximum number of allocations that are checked for a page. */
+    private static final int MAX_CHECKED = 10_000;
+
+    private static final List<AllocationState> STATES = List.of(
+            AllocationState.PENDING, AllocationState.BOOKED, AllocationState.REFUSED, AllocationState.CANCELLED);
+
+    private final ExchangeService exchange;
+    private final AccountAccess accounts;
+
+    public AllocationCalls(ExchangeService exchange, AccountAccess accounts) {
+        this.exchange = exchange;
+        this.accounts = accounts;
+    }
+
+    /** Registers the handlers of these calls. */
+    public void addTo(Calls calls) {
+        calls.put(Call.ALLOCATE, this::allocate)
+                .put(Call.END_GIVE_UP, request -> exchange.caughtUp().compose(caughtUp -> end(request)))
+                .put(Call.ALLOCATIONS, request -> exchange.caughtUp().map(caughtUp -> list(request)));
+    }
+
+    private Future<Reply> allocate(Request request) {
+        Fields body = request.body();
+        int block = accounts.named(request, body, FirmRight.ALLOCATE);
+        ListedInstrument instrument = exchange.model().listed(body.text("symbol", 16));
+        Side side = body.choice("side", List.of(Side.BUY, Side.SELL));
+        Function<Fields, Prepared> prepare = item -> {
+            String reference = item.clientId("reference");
+            byte[] command = exchange.commands()
+                    .allocate(
+                            block,
+                            reference,
+                            instrument.id(),
+                            side,
+                            item.steps("quantity", instrument.lot()),
+                            receiver(request, item));
+            return new Prepared(
+                    command,
+                    answer -> result(answer, block, reference, instrument)
+                            .map(done -> done.containsKey("repeated") ? Reply.ok(done) : Reply.created(done)));
+        };
+        return CommandBatches.execute(
+                exchange, body.list("allocations", MAX_ITEMS, item -> item), prepare, "allocation");
+    }
+
+    /** A firm decides itself whether it takes a give-up. An account has no choice, so the caller needs the right. */
+    private int receiver(Request request, Fields fields) {
+        int receiver = AccountAccess.number(fields, "receiver");
+        return firms().firmOf(receiver) == receiver
+                ? receiver
+                : accounts.require(request.principal(), FirmRight.ALLOCATE, receiver);
+    }
+
+    private Future<Reply> end(Request request) {
+        Principal principal = request.principal();
+        int own = accounts.home(principal);
+        long id = request.parameters().whole("id", 1, Long.MAX_VALUE);
+        Allocation giveUp = firms().allocation(id)
+                .filter(found -> firms().firmOf(found.account()) == own || firms().firmOf(found.receiver()) == own)
+                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ALLOCATION).field("id"));
+        AllocationState next = request.body().choice("status", STATES);
+        accounts.require(
+                principal,
+                FirmRight.ALLOCATE,
+                next == AllocationState.CANCELLED ? giveUp.account() : firms().firmOf(giveUp.receiver()));
+        int receiver = next == AllocationState.BOOKED ? receiver(request, request.body()) : 0;
+        ListedInstrument instrument =
+                exchange.model().instrument(giveUp.portion().instrument()).orElseThrow();
+        return exchange.submit(exchange.commands().endGiveUp(giveUp, next, receiver))
+                .compose(answer -> result(answer, giveUp.account(), giveUp.reference(), instrument))
+                .map(Reply::ok);
+    }
+
+    private Future<JsonObject> result(
+            CommittedAnswer answer, int block, String reference, ListedInstrument instrument) {
+        CommandOutcome outcome = CommandOutcome.of(answer, 0);
+        RejectReason reason = outcome.rejection().orElse(null);
+        if (reason != null && reason != RejectReason.ALLOCATION_REPEATED) {
+            throw Rejections.problem(reason, outcome.allowed(), instrument, /* buy= */ true);
+        }
+        return exchange.reached(answer.lastOutput()).map(reached -> {
+            Allocation stored = firms().allocation(block, reference)
+                    .orElseThrow(() -> Rejections.problem(RejectReason.ALLOCATION_REPEATED));
+            JsonObject json = FirmDocuments.allocation(stored, exchange.model());
+            return reason == null ? json : json.put("repeated", true);
+        });
+    }
+
+    private Reply list(Request request) {
+        Fields parameters = request.parameters();
+        Account account = accounts.read(request.principal(), parameters);
+        AllocationState state = parameters.choice("status", STATES, AllocationState.NULL_VAL);
+        long last = parameters.whole("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
+        int limit = ReadCalls.limit(parameters);
+        int firm = firms().firmOf(account.id());
+        Iterator<Allocation> newestFirst = firm == 0
+                ? Collections.emptyIterator()
+                : firms().get(firm).allocationsBefore(last).iterator();
+        JsonArray found = new JsonArray();
+        for (int checked = 0; newestFirst.hasNext() && found.size() < limit && checked < MAX_CHECKED; checked++) {
+            Allocation allocation = newestFirst.next();
+            last = allocation.id();
+            boolean concerned =
+                    account.isFirm() || allocation.account() == account.id() || allocation.receiver() == account.id();
+            if (concerned && (state == AllocationState.NULL_VAL || allocation.state() == state)) {
+                found.add(FirmDocuments.allocation(allocation, exchange.model()));
+            }
+        }
+        JsonObject page = new JsonObject()
+                .put("allocations", found)
+                .put("sequence", exchange.model().applied());
+        return Reply.ok(newestFirst.hasNext() ? page.put("next", String.valueOf(last)) : page);
+    }
+
+    private FirmDirectory firms() {
+        return exchange.model().firms();
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The calls that manage the market: instruments, phases and the calendar. Requests of operators flow in, and commands
+ * for the exchange flow out.
+ */
+@NullMarked
+package dev.bourse.gateway.market;
+
+import org.jspecify.annotations.NullMarked;

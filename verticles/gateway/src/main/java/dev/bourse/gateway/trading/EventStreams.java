@@ -1,0 +1,121 @@
+package dev.bourse.gateway.trading;
+
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.AccountEvent;
+import dev.bourse.gateway.model.EventRing;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+
+/**
+ * Sends the events of an account or a firm to connections, in order and each once. Events for which a connection has no
+ * room stay in the read model until it has. Runs on the gateway's context.
+ */
+public final class EventStreams {
+
+    private final AccountAccess accounts;
+    private final Map<Account, Set<EventStream>> streams = new HashMap<>();
+
+    /** A connection that receives events. */
+    public interface EventSink {
+
+        /** The caller. Events of accounts that it may not read are left out. */
+        Principal principal();
+
+        /** Whether the connection is open and can take another event now. */
+        boolean hasRoom();
+
+        /** Sends an event. */
+        void send(AccountEvent event);
+
+        /** Ends the connection, because the gateway no longer has the events after a sequence. */
+        void fellBehind(long sequence);
+    }
+
+    public EventStreams(ExchangeService exchange, AccountAccess accounts) {
+
+        this.accounts = accounts;
+        exchange.listen(this::onEvent);
+        exchange.onReplaced(() -> streams.values().stream()
+                .flatMap(Set::stream)
+                .toList()
+                .forEach(stream -> stream.sink.fellBehind(stream.sequence)));
+    }
+
+    /** Opens the stream of the events after a sequence. Stored events follow with {@link EventStream#resume}. */
+    public EventStream open(Account account, long after, EventSink sink) {
+        EventStream stream = new EventStream(account, after, sink);
+        // A connection can end while the streams are iterated.
+        streams.computeIfAbsent(account, added -> new CopyOnWriteArraySet<>()).add(stream);
+        return stream;
+    }
+
+    private void onEvent(AccountEvent event) {
+        if (streams.isEmpty()) {
+            return;
+        }
+        Account account = accounts.account(event.order().account());
+        resumeAll(account);
+        if (account.firm() != 0) {
+            resumeAll(accounts.account(account.firm()));
+        }
+    }
+
+    private void resumeAll(Account account) {
+        streams.getOrDefault(account, Set.of()).forEach(EventStream::resume);
+    }
+
+    /** The position of a connection in the events. */
+    public final class EventStream {
+
+        private final Account account;
+        private final EventSink sink;
+        private long sequence;
+        private boolean sending;
+
+        private EventStream(Account account, long after, EventSink sink) {
+            this.account = account;
+            this.sink = sink;
+            sequence = after;
+        }
+
+        /** All events up to this sequence have been sent. */
+        public long sequence() {
+            return sequence;
+        }
+
+        /** Sends the missing events, as long as there is room. */
+        public void resume() {
+            // If a message is sent at once, this method is called again before it returns.
+            if (sending) {
+                return;
+            }
+            if (sequence < account.forgotten()) {
+                sink.fellBehind(sequence);
+                return;
+            }
+            sending = true;
+            EventRing events = account.events();
+            for (int position = events.firstAfter(sequence); position < events.size() && sink.hasRoom(); position++) {
+                AccountEvent event = events.get(position);
+                sequence = event.sequence();
+                if (accounts.mayRead(sink.principal(), event.order().account())) {
+                    sink.send(event);
+                }
+            }
+            sending = false;
+        }
+
+        /** Ends the stream. */
+        public void close() {
+            Set<EventStream> others = streams.get(account);
+            if (others != null && others.remove(this) && others.isEmpty()) {
+                streams.remove(account);
+            }
+        }
+    }
+}

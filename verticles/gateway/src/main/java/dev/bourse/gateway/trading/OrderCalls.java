@@ -1,0 +1,209 @@
+package dev.bourse.gateway.trading;
+
+import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
+import dev.bourse.exchange.protocol.MessageHeaderDecoder;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.FirmRight;
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.json.Documents;
+import dev.bourse.gateway.json.OptionDocuments;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.model.Order;
+import dev.bourse.gateway.model.Step;
+import dev.bourse.gateway.order.CommandOutcome;
+import dev.bourse.gateway.order.CommittedAnswer;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.NewOrder;
+import dev.bourse.gateway.order.OrderReference;
+import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Places, changes and cancels orders of the caller's accounts. What an answer contains is committed. */
+public final class OrderCalls {
+    private final ExchangeService exchange;
+    private final AccountAccess accounts;
+
+    /** A command for the exchange, and how its answer becomes the reply. */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    public record Prepared(byte[] command, Function<CommittedAnswer, Future<Reply>> reply) {}
+
+    public OrderCalls(ExchangeService exchange, AccountAccess accounts) {
+        this.exchange = exchange;
+        this.accounts = accounts;
+    }
+
+    /** Registers the handlers of these calls. The rate limit counts the commands of a batch. */
+    public void addTo(Calls calls, Consumer<Principal> rateLimit) {
+        calls.put(Call.PLACE_ORDER, request -> execute(place(request, request.body())))
+                .put(Call.ORDER_BATCH, new OrderBatches(exchange, this, rateLimit)::answer)
+                .put(Call.PREVIEW_ORDER, this::preview)
+                .put(Call.CANCEL_AFTER, this::cancelAfter)
+                .put(
+                        Call.REPLACE_ORDER,
+                        request -> exchange.caughtUp()
+                                .compose(caughtUp -> execute(replace(request, request.parameters(), request.body()))))
+                .put(Call.CANCEL_ORDER, request -> execute(cancel(request, request.parameters())))
+                .put(Call.CANCEL_ORDERS, this::cancelOrders)
+                .put(
+                        Call.CANCEL_ALL,
+                        request -> cancelAll(exchange.commands()
+                                .cancelAll(accounts.named(request, Fields.ABSENT, FirmRight.CANCEL))));
+    }
+
+    private Future<Reply> execute(Prepared prepared) {
+        return exchange.submit(prepared.command()).compose(prepared.reply());
+    }
+
+    private Future<Reply> preview(Request request) {
+        int account = accounts.trading(request);
+        NewOrder order = NewOrder.of(request.body(), exchange.model(), request.connectionId());
+        return exchange.submit(exchange.commands().preview(account, order))
+                .map(answer -> Reply.ok(OptionDocuments.preview(order, answer)));
+    }
+
+    private Future<Reply> cancelAfter(Request request) {
+        int account = accounts.trading(request);
+        long seconds = request.body().whole("seconds", 0, Integer.MAX_VALUE);
+        return exchange.execute(exchange.commands().cancelAfter(account, seconds))
+                .map(answer -> {
+                    CancelTimerSetDecoder timer = new CancelTimerSetDecoder()
+                            .wrapAndApplyHeader(
+                                    new UnsafeBuffer(answer.messages()),
+                                    answer.lastOf(CancelTimerSetDecoder.TEMPLATE_ID),
+                                    new MessageHeaderDecoder());
+                    JsonObject json = new JsonObject().put("time", timer.timestamp());
+                    return Reply.ok(seconds == 0 ? json : json.put("cancelTime", timer.cancelTime()));
+                });
+    }
+
+    Prepared place(Request request, Fields body) {
+        int account = accounts.named(request, body, FirmRight.TRADE);
+        NewOrder order = NewOrder.of(body, exchange.model(), request.connectionId());
+        return new Prepared(exchange.commands().place(account, order), answer -> {
+            boolean duplicate = CommandOutcome.of(answer, 0)
+                    .rejection()
+                    .filter(reason -> reason == RejectReason.DUPLICATE_CLIENT_ORDER_ID)
+                    .isPresent();
+            return duplicate
+                    ? exchange.reached(answer.lastOutput()).map(reached -> repeated(account, order, answer))
+                    : created(order, answer);
+        });
+    }
+
+    /**
+     * An order that is sent again gets the answer of the first one, with its current state. Another order with the same
+     * client order id is rejected, and so is one that can no longer be compared.
+     */
+    private Reply repeated(int account, NewOrder order, CommittedAnswer answer) {
+        Order existing = exchange.model()
+                .account(account)
+                .flatMap(found -> found.orderOfClient(order.clientOrderId()))
+                .filter(found -> found.onArrival().isKnown())
+                .orElseThrow(() -> Rejections.problem(RejectReason.DUPLICATE_CLIENT_ORDER_ID));
+        if (!order.matches(existing)) {
+            throw Problem.of(
+                            ErrorCode.DUPLICATE_CLIENT_ORDER_ID,
+                            "The account used the client order id for another order, " + existing.id())
+                    .field("clientOrderId");
+        }
+        return Reply.ok(Documents.answer(existing, answer.lastOutput()).put("repeated", true));
+    }
+
+    private Future<Reply> created(NewOrder order, CommittedAnswer answer) {
+        CommandOutcome outcome = CommandOutcome.of(answer, 0);
+        throwIfRejected(outcome, order.instrument(), order.isBuy());
+        return answer.complete()
+                ? Future.succeededFuture(
+                        Reply.created(Documents.order(outcome, order.instrument(), answer.lastOutput())))
+                : fromModel(outcome.orderId(), answer).map(Reply::created);
+    }
+
+    /** The answer comes from the read model, which also has earlier executions of the order. */
+    Prepared replace(Request request, Fields parameters, Fields body) {
+        int account = accounts.named(request, parameters, FirmRight.TRADE);
+        Order order = accounts.order(account, OrderReference.of(parameters, "id"));
+        Step tick = order.instrument().tick();
+        byte[] command = exchange.commands()
+                .replace(
+                        account,
+                        order.id(),
+                        body.steps("price", tick),
+                        body.steps("quantity", order.instrument().lot()),
+                        body.steps("stopPrice", tick));
+        return new Prepared(command, answer -> {
+            throwIfRejected(CommandOutcome.of(answer, order.id()), order.instrument(), order.side() == Side.BUY);
+            return fromModel(order.id(), answer).map(Reply::ok);
+        });
+    }
+
+    /** Does not wait for the read model, because a cancellation is final. */
+    Prepared cancel(Request request, Fields parameters) {
+        int account = accounts.named(request, parameters, FirmRight.CANCEL);
+        OrderReference name = OrderReference.of(parameters, "id");
+        return new Prepared(exchange.commands().cancel(account, name), answer -> {
+            CommandOutcome outcome = CommandOutcome.of(answer, name.id());
+            throwIfRejected(outcome);
+            Optional<ListedInstrument> instrument = exchange.model().instrument(outcome.instrumentId());
+            return instrument.isEmpty()
+                    ? fromModel(outcome.orderId(), answer).map(Reply::ok)
+                    : Future.succeededFuture(
+                            Reply.ok(Documents.cancelled(outcome, instrument.get(), answer.lastOutput())));
+        });
+    }
+
+    private Future<Reply> cancelOrders(Request request) {
+        int account = accounts.named(request, Fields.ABSENT, FirmRight.CANCEL);
+        return cancelAll(exchange.commands()
+                .cancelAll(
+                        account,
+                        NewOrder.instrument(request.parameters().text("symbol", 16), exchange.model())
+                                .id()));
+    }
+
+    private Future<Reply> cancelAll(byte[] command) {
+        return exchange.submit(command).map(answer -> {
+            CommandOutcome outcome = CommandOutcome.of(answer, 0);
+            throwIfRejected(outcome);
+            return Reply.ok(new JsonObject()
+                    .put("cancelledOrders", outcome.ordersCancelled())
+                    .put("sequence", answer.lastOutput()));
+        });
+    }
+
+    /** The order in the read model, once the model has all outputs of the answer. */
+    private Future<JsonObject> fromModel(long orderId, CommittedAnswer answer) {
+        return exchange.reached(answer.lastOutput())
+                .map(reached -> exchange.model()
+                        .order(orderId)
+                        .map(order -> Documents.answer(order, answer.lastOutput()))
+                        .orElseGet(() -> new JsonObject()
+                                .put("id", String.valueOf(orderId))
+                                .put("sequence", answer.lastOutput())));
+    }
+
+    private static void throwIfRejected(CommandOutcome outcome, ListedInstrument instrument, boolean buy) {
+        if (outcome.rejection().isPresent()) {
+            throw Rejections.problem(outcome.rejection().get(), outcome.allowed(), instrument, buy);
+        }
+    }
+
+    private static void throwIfRejected(CommandOutcome outcome) {
+        if (outcome.rejection().isPresent()) {
+            throw Rejections.problem(outcome.rejection().get());
+        }
+    }
+}

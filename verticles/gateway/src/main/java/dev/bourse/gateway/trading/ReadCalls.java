@@ -1,0 +1,175 @@
+package dev.bourse.gateway.trading;
+
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.json.Documents;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.AccountEvent;
+import dev.bourse.gateway.model.EventRing;
+import dev.bourse.gateway.model.Order;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.OrderReference;
+import dev.bourse.platform.http.Reply;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * Answers queries from the read model. Lists are returned in pages. The work for a page is limited, so a page can be
+ * short or empty although more pages follow.
+ */
+public final class ReadCalls {
+    private static final int MAX_LIMIT = 1_000;
+    private static final int DEFAULT_LIMIT = 100;
+    /** Maximum number of orders or events that are checked for a page. */
+    private static final int MAX_CHECKED = 10_000;
+
+    private final ExchangeService exchange;
+    private final AccountAccess accounts;
+    private final EventCalls events;
+
+    /** The orders of a list. */
+    private enum OrderFilter {
+        OPEN,
+        ENDED,
+        ALL
+    }
+
+    public ReadCalls(ExchangeService exchange, AccountAccess accounts, EventCalls events) {
+        this.exchange = exchange;
+        this.accounts = accounts;
+        this.events = events;
+    }
+
+    /** Registers the handlers of these calls. */
+    public void addTo(Calls calls) {
+        calls.put(Call.ORDER, request -> exchange.caughtUp().map(caughtUp -> order(request)))
+                .put(Call.ORDERS, request -> exchange.caughtUp().map(caughtUp -> orders(request)))
+                .put(
+                        Call.EXECUTIONS,
+                        request -> events.reached(request.parameters().whole("after", 0, Long.MAX_VALUE, 0))
+                                .map(caughtUp -> executions(request)))
+                .put(
+                        Call.ACCOUNT,
+                        request -> exchange.caughtUp()
+                                .map(caughtUp -> Reply.ok(Documents.account(account(request), exchange.model()))))
+                .put(Call.POSITIONS, request -> exchange.caughtUp().map(caughtUp -> positions(request)))
+                .put(Call.INSTRUMENTS, request -> Future.succeededFuture(instruments()))
+                .put(Call.ASSETS, request -> Future.succeededFuture(assets()));
+    }
+
+    private Reply order(Request request) {
+        Account account = account(request);
+        Order order = accounts.order(account.id(), OrderReference.of(request.parameters(), "id"));
+        return Reply.ok(Documents.order(order));
+    }
+
+    private Reply orders(Request request) {
+        Fields parameters = request.parameters();
+        Account account = account(request);
+        String symbol = symbol(parameters);
+        OrderFilter filter = parameters.choice("status", List.of(OrderFilter.values()), OrderFilter.OPEN);
+        long after = parameters.whole("after", 0, Long.MAX_VALUE, 0);
+        int limit = limit(parameters);
+        Iterator<Order> orders =
+                (filter == OrderFilter.OPEN ? account.openOrders(after) : account.orders(after)).iterator();
+        JsonArray found = new JsonArray();
+        long last = 0;
+        int checked = 0;
+        while (orders.hasNext() && found.size() < limit && checked++ < MAX_CHECKED) {
+            Order order = orders.next();
+            last = order.id();
+            boolean wanted = (symbol.isEmpty() || order.instrument().symbol().equals(symbol))
+                    && (filter != OrderFilter.ENDED || order.status() != Order.Status.NEW);
+            if (wanted) {
+                found.add(Documents.order(order));
+            }
+        }
+        JsonObject page = new JsonObject()
+                .put("orders", found)
+                .put("sequence", exchange.model().applied());
+        return Reply.ok(orders.hasNext() ? page.put("next", String.valueOf(last)) : page);
+    }
+
+    private Reply executions(Request request) {
+        Fields parameters = request.parameters();
+        Account account = account(request);
+        ExecutionFilter wanted = new ExecutionFilter(
+                symbol(parameters),
+                parameters.whole("orderId", 1, Long.MAX_VALUE, 0),
+                parameters.whole("startTime", 0, Long.MAX_VALUE, 0),
+                parameters.whole("endTime", 0, Long.MAX_VALUE, Long.MAX_VALUE));
+        if (wanted.startMicros() >= wanted.endMicros()) {
+            throw parameters.invalid("endTime", "a time after startTime");
+        }
+        int limit = limit(parameters);
+        EventRing ring = account.events();
+        int position = ring.firstAfter(parameters.whole("after", 0, Long.MAX_VALUE, 0));
+        JsonArray found = new JsonArray();
+        long last = 0;
+        for (int checked = 0;
+                position < ring.size() && found.size() < limit && checked < MAX_CHECKED;
+                checked++, position++) {
+            AccountEvent event = ring.get(position);
+            last = event.sequence();
+            if (event instanceof AccountEvent.Executed executed && wanted.test(executed)) {
+                found.add(Documents.execution(executed));
+            }
+        }
+        JsonObject page = new JsonObject()
+                .put("executions", found)
+                .put("forgotten", account.forgotten())
+                .put("sequence", exchange.model().applied());
+        return Reply.ok(position < ring.size() ? page.put("next", last) : page);
+    }
+
+    private Reply positions(Request request) {
+        return Reply.ok(
+                PositionDocuments.of(accounts.readSingle(request.principal(), request.parameters()), exchange.model()));
+    }
+
+    private Reply instruments() {
+        JsonArray instruments = new JsonArray();
+        exchange.model().instruments().forEach(instrument -> instruments.add(Documents.instrument(instrument)));
+        return Reply.ok(new JsonObject().put("instruments", instruments));
+    }
+
+    private Reply assets() {
+        JsonArray assets = new JsonArray();
+        exchange.model()
+                .assets()
+                .forEach(asset -> assets.add(
+                        new JsonObject().put("symbol", asset.symbol()).put("decimals", asset.decimals())));
+        return Reply.ok(new JsonObject().put("assets", assets));
+    }
+
+    private Account account(Request request) {
+        return accounts.read(request.principal(), request.parameters());
+    }
+
+    /** The symbol to filter by, empty for all. An unknown symbol is rejected. */
+    private String symbol(Fields parameters) {
+        return parameters.has("symbol")
+                ? exchange.model().listed(parameters.text("symbol", 16)).symbol()
+                : "";
+    }
+
+    public static int limit(Fields parameters) {
+        return (int) parameters.whole("limit", 1, MAX_LIMIT, DEFAULT_LIMIT);
+    }
+
+    private record ExecutionFilter(String symbol, long orderId, long startMicros, long endMicros) {
+        boolean test(AccountEvent.Executed executed) {
+            Order order = executed.order();
+            return (symbol.isEmpty() || order.instrument().symbol().equals(symbol))
+                    && (orderId == 0 || order.id() == orderId)
+                    && executed.timeMicros() >= startMicros
+                    && executed.timeMicros() < endMicros;
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package dev.bourse.gateway.users;
+
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.users.identity.User;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.TokenBuckets;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import java.net.InetAddress;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Creates a user with a verified account and play money, for people who try the exchange on their own machine. It makes
+ * the same calls as a trader and an operator, so the audit log has them, too.
+ */
+public final class DemoCalls {
+    private static final String MONEY = "100000.00";
+    private static final double PER_SECOND = 0.2;
+    private static final int BURST = 10;
+    private static final int REMEMBERED = 100;
+    private static final Principal OPERATOR = Principal.ofSession("~demo", Role.OPERATOR, "demo");
+    private static final Map<String, Object> PASSPORT =
+            Map.of("type", "passport", "country", "CH", "fileName", "demo.pdf", "bytes", "1", "sha256", "0".repeat(64));
+
+    private final boolean enabled;
+    private final Calls calls;
+    private final UserChanges changes;
+    private final Passwords passwords;
+    private final IdentityCalls identity;
+    private final SecureRandom random;
+    private final Clock clock;
+    private final TokenBuckets<Address> rateLimit = new TokenBuckets<>(PER_SECOND, BURST, REMEMBERED);
+
+    /** @param enabled {@code gateway.demo} */
+    public DemoCalls(
+            boolean enabled,
+            Calls calls,
+            UserChanges changes,
+            Passwords passwords,
+            IdentityCalls identity,
+            SecureRandom random,
+            Clock clock) {
+        this.enabled = enabled;
+        this.calls = calls;
+        this.changes = changes;
+        this.passwords = passwords;
+        this.identity = identity;
+        this.random = random;
+        this.clock = clock;
+    }
+
+    /** Registers the handler of the call. */
+    public void addTo() {
+        calls.put(Call.DEMO, this::begin);
+    }
+
+    private Future<Reply> begin(Request request) {
+        if (!enabled || !isLocal(request.address())) {
+            throw Problem.of(ErrorCode.DEMO_CLOSED);
+        }
+        rateLimit.admit(request.address().counted(), clock.nanos());
+        String name = "demo-" + Integer.toHexString(random.nextInt());
+        Principal trader = Principal.ofSession(name, Role.TRADER, name);
+        return changes.create(User.created(name, Role.TRADER, clock.millis(), passwords.unmatchable(), true))
+                .compose(created ->
+                        call(Call.OPEN_ACCOUNT, request, trader, Map.of(), Map.of("documents", List.of(PASSPORT))))
+                .map(opened -> String.valueOf(opened.body().getInteger("account")))
+                .compose(account -> call(
+                                Call.VERIFY,
+                                request,
+                                OPERATOR,
+                                Map.of("account", account),
+                                Map.of("decision", "verified"))
+                        .compose(verified -> call(
+                                Call.DEPOSIT,
+                                request,
+                                OPERATOR,
+                                Map.of(),
+                                Map.of("account", account, "asset", "USD", "amount", MONEY, "reference", "1"))))
+                .map(paid -> Reply.created(identity.begin(name)));
+    }
+
+    private Future<Reply> call(
+            Call call, Request request, Principal principal, Map<String, Object> parameters, Map<String, Object> body) {
+        return calls.answer(call, new Request(principal, request.address(), new Fields(parameters), new Fields(body)));
+    }
+
+    private static boolean isLocal(Address address) {
+        return InetAddress.ofLiteral(address.toString()).isLoopbackAddress();
+    }
+}

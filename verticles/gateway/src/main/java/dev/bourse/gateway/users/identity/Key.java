@@ -1,0 +1,35 @@
+package dev.bourse.gateway.users.identity;
+
+import dev.bourse.gateway.access.Scope;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.Network;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * An API key. Its secret is derived from its id.
+ *
+ * @param id identifies the key in each request
+ * @param label the user's name for the key
+ * @param createdMillis time of creation
+ * @param scopes what the key may be used for
+ * @param networks where the key may be used from, empty for everywhere
+ * @param expiresMillis time at which the key expires, 0 for never
+ */
+public record Key(
+        String id, String label, long createdMillis, Set<Scope> scopes, List<Network> networks, long expiresMillis) {
+    public Key {
+        scopes = Set.copyOf(scopes);
+        networks = List.copyOf(networks);
+    }
+
+    /** Returns true if the key has not expired. */
+    public boolean isCurrent(long nowMillis) {
+        return expiresMillis == 0 || nowMillis < expiresMillis;
+    }
+
+    /** Returns true if the key may be used from the address. */
+    public boolean admits(Address address) {
+        return networks.isEmpty() || networks.stream().anyMatch(network -> network.contains(address));
+    }
+}

@@ -1,0 +1,163 @@
+package dev.bourse.gateway.users.identity;
+
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.platform.access.Secret;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+
+/**
+ * Authenticates requests that are signed with an API key: HMAC-SHA256 over method, target, timestamp, nonce and the
+ * hash of the body. A request is accepted once, and only near its timestamp. The caller gives the time. Not
+ * thread-safe.
+ */
+public final class Signatures {
+    private static final Pattern NONCE = Pattern.compile("[A-Za-z0-9_-]{8,64}");
+    private static final Pattern DIGITS = Pattern.compile("\\d{1,15}");
+
+    private final Users users;
+    private final Secret secret;
+    private final long windowMillis;
+    private final Nonces nonces;
+    private final SeenSignatures seen;
+
+    /**
+     * The signature of a request, and what it needs.
+     *
+     * @param key the id of the API key
+     * @param timestamp milliseconds since 1970 UTC, as text
+     * @param nonce never used before with that key
+     * @param signature covers the whole request
+     */
+    public record Signed(String key, String timestamp, String nonce, String signature) {}
+
+    /**
+     * @param secret the secrets of all keys are derived from it
+     * @param window largest difference between a request's timestamp and the clock
+     * @param maxNonces maximum number of nonces in memory
+     * @param seen signatures that other gateways or earlier runs have accepted
+     */
+    public Signatures(Users users, Secret secret, Duration window, int maxNonces, SeenSignatures seen) {
+        this.users = users;
+        this.secret = secret;
+        windowMillis = window.toMillis();
+        // A timestamp can be one window ahead of the clock, so the request is valid for two windows.
+        nonces = new Nonces(2 * windowMillis, maxNonces, Math.max(1, maxNonces / 4));
+        this.seen = seen;
+    }
+
+    /** The secret of a key. Its owner gets it once. */
+    public Secret secretOf(String key) {
+        return secret.derive("api-key:" + key);
+    }
+
+    /** The text that is signed. */
+    public static String text(String method, String target, String timestamp, String nonce, byte[] body) {
+        return method + "\n" + target + "\n" + timestamp + "\n" + nonce + "\n" + sha256(body);
+    }
+
+    /**
+     * The caller that signed a request. Rejects a request whose signature, timestamp, nonce or address is not accepted.
+     *
+     * @param target path and query as they were sent
+     * @param from address of the client
+     */
+    public Principal principal(Signed signed, String method, String target, byte[] body, Address from, long nowMillis) {
+        if (!DIGITS.matcher(signed.timestamp()).matches()) {
+            throw invalid("Bourse-Timestamp", "Bourse-Timestamp must be milliseconds since 1970 UTC");
+        }
+        if (!NONCE.matcher(signed.nonce()).matches()) {
+            throw invalid("Bourse-Nonce", "Bourse-Nonce must have 8 to 64 letters, digits, - and _");
+        }
+        long age = nowMillis - Long.parseLong(signed.timestamp());
+        if (Math.abs(age) > windowMillis) {
+            throw invalid(
+                    "Bourse-Timestamp",
+                    "Bourse-Timestamp is " + age + " ms before the server's time, allowed are " + windowMillis
+                            + " ms before or after it");
+        }
+        // An unknown key takes as long as a known one, so that the time does not show which keys exist.
+        String text = text(method, target, signed.timestamp(), signed.nonce(), body);
+        boolean right = secretOf(signed.key()).verifies(text, signed.signature());
+        Principal principal = owner(signed.key(), right, "signature", from, nowMillis);
+        rejectReplay(signed, nowMillis);
+        return principal;
+    }
+
+    /** The caller that shows the secret of a key itself, as the password of a FIX logon. */
+    public Principal principal(String key, String shownSecret, Address from, long nowMillis) {
+        boolean right = MessageDigest.isEqual(
+                secretOf(key).text().getBytes(StandardCharsets.UTF_8), shownSecret.getBytes(StandardCharsets.UTF_8));
+        return owner(key, right, "secret", from, nowMillis);
+    }
+
+    private Principal owner(String id, boolean right, String proof, Address from, long nowMillis) {
+        User user = users.ofKey(id).filter(User::enabled).orElse(null);
+        Key key = user == null
+                ? null
+                : user.key(id).filter(known -> known.isCurrent(nowMillis)).orElse(null);
+        if (!right || user == null || key == null) {
+            throw invalid("Bourse-Signature", "The key is unknown or has expired, or the " + proof + " is wrong");
+        }
+        if (!key.admits(from)) {
+            throw Problem.of(ErrorCode.ADDRESS_NOT_ALLOWED, "The key may not be used from " + from)
+                    .field("Bourse-Key");
+        }
+        return new Principal(user.name(), user.role(), "key:" + key.id(), key.scopes());
+    }
+
+    /** Returns false if the caller's API key has expired or was revoked. A caller without a key is always live. */
+    public boolean isLive(Principal principal, long nowMillis) {
+        if (!principal.credential().startsWith("key:")) {
+            return true;
+        }
+        String id = principal.credential().substring("key:".length());
+        return users.ofKey(id)
+                .filter(User::enabled)
+                .flatMap(user -> user.key(id))
+                .filter(key -> key.isCurrent(nowMillis))
+                .isPresent();
+    }
+
+    /** The number of nonces in memory. */
+    public int remembered() {
+        return nonces.size();
+    }
+
+    private void rejectReplay(Signed signed, long nowMillis) {
+        long timestamp = Long.parseLong(signed.timestamp());
+        ByteBuffer signature = ByteBuffer.wrap(Base64.getUrlDecoder().decode(signed.signature()));
+        long high = signature.getLong();
+        long low = signature.getLong();
+        if (seen.contains(high, low)) {
+            throw invalid("Bourse-Nonce", "Bourse-Nonce was used before with this key");
+        }
+        switch (nonces.add(signed.key(), signed.nonce(), nowMillis)) {
+            case NEW -> seen.add(high, low, timestamp + windowMillis);
+            case REPLAYED -> throw invalid("Bourse-Nonce", "Bourse-Nonce was used before with this key");
+            case NO_ROOM ->
+                throw Problem.of(ErrorCode.TOO_MANY_REQUESTS, "Too many signed requests, send fewer")
+                        .retryAfter(Math.max(1, windowMillis / 1_000));
+        }
+    }
+
+    private static Problem invalid(String header, String detail) {
+        return Problem.of(ErrorCode.INVALID_SIGNATURE, detail).field(header);
+    }
+
+    private static String sha256(byte[] body) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(body));
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IllegalStateException("every Java has SHA-256", missing);
+        }
+    }
+}
