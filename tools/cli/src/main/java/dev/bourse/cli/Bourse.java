@@ -1,6 +1,5 @@
 package dev.bourse.cli;
 
-import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.cli.analyse.AnalyseCommand;
 import dev.bourse.cli.analyse.Rehearsal;
 import dev.bourse.cli.backtest.BacktestCommand;
@@ -9,13 +8,10 @@ import dev.bourse.cli.report.ReportCommand;
 import dev.bourse.cli.restore.RestoreCommand;
 import dev.bourse.cli.status.StatusCommand;
 import dev.bourse.cli.supervise.SuperviseCommand;
-import dev.bourse.data.DataGroup;
 import dev.bourse.marketdata.multicast.MulticastCommand;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.standalone.StandaloneApplication;
-import dev.bourse.standalone.servers.ServersGroup;
 import dev.bourse.standalone.trading.TradingGroup;
-import dev.bourse.state.StateGroup;
 import java.util.Arrays;
 
 /** The main class of the command line. */

@@ -2,12 +2,10 @@ package dev.bourse.standalone;
 
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataGroup;
-import dev.bourse.marketdata.multicast.MulticastCommand;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.standalone.servers.ServersGroup;
 import dev.bourse.standalone.trading.TradingGroup;
 import dev.bourse.state.StateGroup;
-import java.util.Arrays;
 
 /** The main class of the standalone jar. It runs all groups in one process. */
 public final class StandaloneApplication {

@@ -118,8 +118,7 @@ final class ClusterDocument {
 
     /** Whether a member runs a group that owns partitions. */
     static boolean ownsPartitions(Member member) {
-        return Arrays.stream(attribute(member, ClusterNames.GROUPS).split(","))
-                .anyMatch(GROUPS::contains);
+        return Arrays.stream(attribute(member, ClusterNames.GROUPS).split(",")).anyMatch(GROUPS::contains);
     }
 
     /** The owners and failovers in a whole document, for the console. */

@@ -78,7 +78,9 @@ final class HazelcastConfiguration {
                 .setAttribute(ClusterNames.NODE, identity.node())
                 .setAttribute(ClusterNames.NAME, identity.name())
                 .setAttribute(ClusterNames.VERSION, identity.version())
-                .setAttribute(ClusterNames.PROCESS, String.valueOf(ProcessHandle.current().pid()))
+                .setAttribute(
+                        ClusterNames.PROCESS,
+                        String.valueOf(ProcessHandle.current().pid()))
                 .setAttribute(ClusterNames.STARTED, String.valueOf(Clock.SYSTEM.millis()));
         return config;
     }

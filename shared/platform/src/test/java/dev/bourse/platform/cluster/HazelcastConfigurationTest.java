@@ -102,8 +102,7 @@ class HazelcastConfigurationTest {
                     .as(map)
                     .isEqualTo(HighestMergePolicy.class.getName());
         }
-        assertThat(config.getSplitBrainProtectionConfig(ClusterNames.QUORUM)
-                        .getMinimumClusterSize())
+        assertThat(config.getSplitBrainProtectionConfig(ClusterNames.QUORUM).getMinimumClusterSize())
                 .isEqualTo(3);
     }
 

@@ -62,8 +62,7 @@ final class ArchitectureRules {
             "fix");
 
     /** The groups that send commands to the exchange or read its outputs. They may depend on its client. */
-    private static final Set<String> CLIENTS =
-            Set.of("data", "gateway", "marketdata", "reporting", "history", "fix");
+    private static final Set<String> CLIENTS = Set.of("data", "gateway", "marketdata", "reporting", "history", "fix");
 
     /**
      * The packages of the exchange's module core. {@link #EXCHANGE_CLIENT} has those of its client. All others belong
@@ -231,7 +230,12 @@ final class ArchitectureRules {
                 .resideInAnyPackage(all)
                 .orShould()
                 .dependOnClassesThat()
-                .resideInAnyPackage(root + ".standalone..", root + ".cli..", root + ".simulation..", root + ".bench..", root + ".chaos..");
+                .resideInAnyPackage(
+                        root + ".standalone..",
+                        root + ".cli..",
+                        root + ".simulation..",
+                        root + ".bench..",
+                        root + ".chaos..");
     }
 
     /**
@@ -241,7 +245,8 @@ final class ArchitectureRules {
     ArchRule groupDependsOnSharedOnly(String group) {
         List<String> allowed = new ArrayList<>(List.of(
                 root + "." + group + "..",
-                root + ".market..", root + ".platform..",
+                root + ".market..",
+                root + ".platform..",
                 root + ".launcher..",
                 root + ".database..",
                 root + ".tables.."));
