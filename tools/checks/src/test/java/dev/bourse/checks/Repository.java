@@ -19,11 +19,11 @@ public final class Repository {
 
     /** The root folder of the repository. */
     public static Path root() {
-        Path module = Path.of("").toAbsolutePath();
-        Path root = module.endsWith("checks") ? module.getParent() : module;
-        if (root == null || !Files.isRegularFile(root.resolve("tools/checks/pom.xml"))) {
-            throw new IllegalStateException(
-                    "run the tests in the folder checks or in the root of the repository, not in " + module);
+        Path root = Path.of(System.getProperty("bourse.root", "../.."))
+                .toAbsolutePath()
+                .normalize();
+        if (!Files.isRegularFile(root.resolve("tools/checks/pom.xml"))) {
+            throw new IllegalStateException("bourse.root must name the root of the repository, not " + root);
         }
         return root;
     }

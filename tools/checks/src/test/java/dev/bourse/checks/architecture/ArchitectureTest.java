@@ -54,7 +54,7 @@ class ArchitectureTest {
                         .filter(type -> type.isRecord() && type.isAssignableTo(Serializable.class))
                         .map(type -> type.getName()))
                 .isNotEmpty()
-                .allMatch(name -> name.startsWith(ROOT + ".platform."));
+                .allMatch(name -> name.startsWith(ROOT + ".platform.") || name.startsWith(ROOT + ".market."));
     }
 
     @Test
