@@ -7,7 +7,7 @@ import { panel } from './harness/workspace.ts';
 const viewport = { width: 1100, height: 500 };
 
 describe('the watchlist', () => {
-  it('searches, moves and selects by keyboard, and requests only the rows on the screen (D1)', async () => {
+  it('searches, moves and selects by keyboard, and requests only the rows on the screen', async () => {
     const { page } = await open({ path: '?panel=watchlist', viewport });
     const search = page.getByTestId('search');
     const name = page.locator('[data-symbol=AERO03] [data-column=name]');

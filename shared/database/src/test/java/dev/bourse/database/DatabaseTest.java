@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shows B8: the start waits for the database, and what was committed is there after a crash. */
+/** The start waits for the database, and what was committed is there after a crash. */
 @Timeout(180)
 class DatabaseTest {
     private final Vertx vertx = Vertx.vertx();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shows A7 (5): the connection returns after a crash of Redis, with its subscriptions. */
+/** The connection returns after a crash of Redis, with its subscriptions. */
 @Timeout(180)
 class RedisLinkTest {
     private final Vertx vertx = Vertx.vertx();

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shows A7: a server that dies is started again without a person. */
+/** A server that dies is started again without a person. */
 class RestartsTest {
     @TempDir
     Path folder;

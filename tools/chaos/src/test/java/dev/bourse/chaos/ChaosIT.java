@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The short form of the failure suite (A2, A3, A4, A7). It kills a process of each group while ticks arrive, and
- * expects the results that {@code analyse} computes from the same file.
+ * The short form of the failure suite. It kills a process of each group while ticks arrive, and expects the results
+ * that {@code analyse} computes from the same file.
  */
 class ChaosIT {
     private static final Logger LOG = LoggerFactory.getLogger(ChaosIT.class);

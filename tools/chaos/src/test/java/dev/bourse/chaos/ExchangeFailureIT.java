@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The short form of {@code ./bourse chaos --only=exchange-...}: three nodes from their jar (E3, E9, C4). */
+/** The short form of {@code ./bourse chaos --only=exchange-...}: three nodes from their jar. */
 class ExchangeFailureIT {
     private static final int HEAP_MEGABYTES = 384;
     private static final int ORDERS_A_SECOND = 1_000;

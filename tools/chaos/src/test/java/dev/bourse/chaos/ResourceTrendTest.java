@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A4: the report of a long run shows whether memory grows. */
+/** The report of a long run shows whether memory grows. */
 class ResourceTrendTest {
     private final ResourceTrend trend = new ResourceTrend();
 

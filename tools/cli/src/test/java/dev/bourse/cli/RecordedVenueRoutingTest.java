@@ -36,7 +36,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
-/** Shows D6 and D10 with a recording of Binance, which the live adapter reads. Bourse keeps the first book. */
+/** Routing with a recording of Binance, which the live adapter reads. Bourse keeps the first book. */
 class RecordedVenueRoutingTest {
     private static final Listing LISTING = new Listing("BTCUSDT", new BigDecimal("0.01"), new BigDecimal("0.00001"));
     private static final RouteRequest BUY = new RouteRequest(

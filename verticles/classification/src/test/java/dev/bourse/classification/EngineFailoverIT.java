@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shows A4 and A7 (7): the process of an engine is killed while a new version takes over, and no state is missed. */
+/** The process of an engine is killed while a new version takes over, and no state is missed. */
 class EngineFailoverIT {
     private static final int PARTITIONS = 4;
     private static final int WINDOW = 8;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shows A4 and A6: engines are added, replaced and removed while states flow, and no state is missed. */
+/** Engines are added, replaced and removed while states flow, and no state is missed. */
 class EngineRolloutIT {
     private static final int WINDOW = 8;
 

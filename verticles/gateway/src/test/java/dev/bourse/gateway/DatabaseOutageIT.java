@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shows B8: the gateway while PostgreSQL is killed, and afterwards. */
+/** The gateway while PostgreSQL is killed, and afterwards. */
 class DatabaseOutageIT {
     private static final JsonObject DISABLED = new JsonObject().put("enabled", false);
 

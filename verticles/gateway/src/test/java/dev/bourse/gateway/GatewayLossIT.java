@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shows E13: a client that retries does not notice the loss of a gateway. */
+/** A client that retries does not notice the loss of a gateway. */
 class GatewayLossIT {
     private static final int ORDERS = 30;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shows E13: two gateways with one database are one service for their users. */
+/** Two gateways with one database are one service for their users. */
 class SeveralGatewaysIT {
     @TempDir
     static Path folder;

@@ -147,7 +147,7 @@ class MarketDataIT {
     }
 
     @Test
-    @DisplayName("E7: the book by level has bids and asks with price and quantity, best first")
+    @DisplayName("the book by level has bids and asks with price and quantity, best first")
     void book() throws Exception {
         JsonObject book = valid("orderBookL2", get("/v1/marketdata/orderBook/L2?symbol=ACME/USD&depth=3"));
         assertThat(book.getJsonArray("bids"))
@@ -160,7 +160,7 @@ class MarketDataIT {
     }
 
     @Test
-    @DisplayName("E7: the book by order lists the orders by priority")
+    @DisplayName("the book by order lists the orders by priority")
     void orders() throws Exception {
         JsonObject book = valid("orderBookL3", get("/v1/marketdata/orderBook/L3?symbol=ACME/USD&depth=5"));
         assertThat(book.getJsonArray("bids").stream()
@@ -170,7 +170,7 @@ class MarketDataIT {
     }
 
     @Test
-    @DisplayName("E7: past books show the end of each second in which the book changed")
+    @DisplayName("past books show the end of each second in which the book changed")
     void past() throws Exception {
         String at = "&startTime=" + CoreOutputs.START + "&endTime=" + (CoreOutputs.START + 10_000_000);
         JsonObject books = valid("orderBookL2", get("/v1/marketdata/orderBook/L2?symbol=ACME/USD" + at));
@@ -185,7 +185,7 @@ class MarketDataIT {
     }
 
     @Test
-    @DisplayName("E5, E7: candles have open, close, high and low of their period, oldest first")
+    @DisplayName("candles have open, close, high and low of their period, oldest first")
     void candles() throws Exception {
         JsonObject minutes = valid("candles", get("/v1/marketdata/candles?symbol=ACME/USD&resolution=60"));
         JsonArray candles = minutes.getJsonArray("candles");
@@ -263,7 +263,7 @@ class MarketDataIT {
     }
 
     @Test
-    @DisplayName("E5: everybody can read five levels, and a valid key allows more")
+    @DisplayName("everybody can read five levels, and a valid key allows more")
     void entitlement() throws Exception {
         String deep = "/v1/marketdata/orderBook/L2?symbol=ACME/USD&depth=10";
         assertThat(get(deep, "Authorization", "Bearer " + KEY).status).isEqualTo(200);
@@ -274,7 +274,7 @@ class MarketDataIT {
     }
 
     @Test
-    @DisplayName("E5, E8: an access token of the gateway allows more levels, unless it is expired or forged")
+    @DisplayName("an access token of the gateway allows more levels, unless it is expired or forged")
     void tokens() throws Exception {
         String deep = "/v1/marketdata/orderBook/L2?symbol=ACME/USD&depth=10";
         assertThat(get(deep, "Authorization", "Bearer " + SESSIONS.token(Role.TRADER, "one")).status)
@@ -317,7 +317,7 @@ class MarketDataIT {
     }
 
     @Test
-    @DisplayName("E8: when a session ends, REST rejects its token and WebSocket disconnects its client")
+    @DisplayName("when a session ends, REST rejects its token and WebSocket disconnects its client")
     void endedSession() throws Exception {
         String token = SESSIONS.token(Role.TRADER, "ends");
         String deep = "/v1/marketdata/orderBook/L2?symbol=ACME/USD&depth=10";

@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * E8: each role calls each operation and gets the status in the table. Everybody can read public data, accounts can
- * read more levels of a book, and a forged token gives no rights.
+ * Each role calls each operation and gets the status in the table. Everybody can read public data, accounts can read
+ * more levels of a book, and a forged token gives no rights.
  */
 class MarketDataRolesIT {
     private static final long TIMEOUT_SECONDS = 60;
@@ -98,7 +98,7 @@ class MarketDataRolesIT {
     }
 
     @Test
-    @DisplayName("E8: each call returns the status in the table, and the table lists every call of the contract")
+    @DisplayName("each call returns the status in the table, and the table lists every call of the contract")
     void eachRoleAgainstEachCall() {
         List<String> answered = new ArrayList<>();
         TreeSet<String> operations = new TreeSet<>();
@@ -117,7 +117,7 @@ class MarketDataRolesIT {
     }
 
     @Test
-    @DisplayName("C8: if the exchange was replaced by another one, outdated data is not served")
+    @DisplayName("if the exchange was replaced by another one, outdated data is not served")
     void anotherExchange() {
         core.failWith(new ExchangeReplacedException("it was started afresh"));
 
@@ -130,7 +130,7 @@ class MarketDataRolesIT {
     }
 
     @Test
-    @DisplayName("E5: candles that are no longer in memory come from the history, and are reported missing without it")
+    @DisplayName("candles that are no longer in memory come from the history, and are reported missing without it")
     void oldCandles() {
         for (int second = 0; second < 961; second++) {
             core.buy(1, 9_990);

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The reports have each output of the exchange exactly once (E6)")
+@DisplayName("The reports have each output of the exchange exactly once")
 @Timeout(600)
 class ExactlyOnceIT {
     private static final int COMMANDS = 30_000;

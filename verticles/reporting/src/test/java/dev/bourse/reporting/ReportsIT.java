@@ -47,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("Reports by REST, from a real PostgreSQL (E6)")
+@DisplayName("Reports by REST, from a real PostgreSQL")
 class ReportsIT {
     /** A call in the documentation, and the response below it. */
     private static final Pattern EXAMPLE =

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The bridge with real sockets (D1, D3): what each browser receives, which messages are rejected, and how slow browsers
- * are handled.
+ * The bridge with real sockets: what each browser receives, which messages are rejected, and how slow browsers are
+ * handled.
  */
 class BridgeIT {
     private final FakeCluster cluster = new FakeCluster(5_000);

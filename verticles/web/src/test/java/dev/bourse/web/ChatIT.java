@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** B7: the chat on two members of a real cluster. */
+/** The chat on two members of a real cluster. */
 class ChatIT {
     private static final String UNVERIFIED = "newcomer";
 

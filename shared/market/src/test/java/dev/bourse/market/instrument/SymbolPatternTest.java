@@ -9,7 +9,7 @@ import net.jqwik.api.constraints.Chars;
 import net.jqwik.api.constraints.StringLength;
 import org.junit.jupiter.api.Test;
 
-/** Patterns of symbols (D1). */
+/** Patterns of symbols. */
 class SymbolPatternTest {
     @Property
     void aPatternSelectsTheSameAsItsRegularExpression(

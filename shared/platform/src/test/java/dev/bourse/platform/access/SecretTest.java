@@ -18,7 +18,7 @@ class SecretTest {
     }
 
     @Test
-    @DisplayName("E8: a secret of less than 32 bytes is rejected, as bytes and as text")
+    @DisplayName("a secret of less than 32 bytes is rejected, as bytes and as text")
     void rejectsShortSecrets() {
         byte[] bytes = new byte[31];
 

@@ -23,7 +23,7 @@ class ColdStartIT {
     private Path folder = Path.of("");
 
     @Test
-    @DisplayName("A6: after all members were killed, a new cluster waits for each folder and continues from the newest"
+    @DisplayName("after all members were killed, a new cluster waits for each folder and continues from the newest"
             + " files")
     void continuesFromTheNewestFiles() {
         TestNode.TestCluster before = TestNode.cluster();

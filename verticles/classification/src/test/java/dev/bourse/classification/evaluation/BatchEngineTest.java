@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Shows A3: engines see other instruments and the market phase beside the state of their own instrument. */
+/** Engines see other instruments and the market phase beside the state of their own instrument. */
 class BatchEngineTest {
     private static final StateLayout LAYOUT = new StateLayout(List.of());
     private static final Universe INSTRUMENTS =

@@ -15,7 +15,7 @@ import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shows A4: an engine in a common format works without Java code. */
+/** An engine in a common format works without Java code. */
 class OnnxFormatTest {
     private static final Map<String, String> NAMES = Map.of("inputs", "last, average_1m", "classes", "UP,DOWN");
     /** The score of UP is last - average, that of DOWN is average - last. */

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Shows A4: engines in Python give exact results, whatever happens to their process. */
+/** Engines in Python give exact results, whatever happens to their process. */
 class PythonModelTest {
     private static final PythonOptions OPTIONS = new PythonOptions(true, "python3", Duration.ofMinutes(1));
     private static final TextRows ONE_STATE = TextRows.of("ACME 1.50");

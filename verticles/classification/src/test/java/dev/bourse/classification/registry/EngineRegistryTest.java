@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shows A4 and A6 on a real Redis: payloads of engines are stored whole or not at all. */
+/** On a real Redis, payloads of engines are stored whole or not at all. */
 class EngineRegistryTest {
     private static final int CHUNKS = 5;
 

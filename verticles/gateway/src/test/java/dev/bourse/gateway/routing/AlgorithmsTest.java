@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Shows D11: each algorithm meets its benchmark on the simulated market, can be changed, and survives its gateway. */
+/** Each algorithm meets its benchmark on the simulated market, can be changed, and survives its gateway. */
 class AlgorithmsTest {
     private static final PrometheusTelemetry TELEMETRY = new PrometheusTelemetry();
     private static final Set<String> COSTS = new TreeSet<>();

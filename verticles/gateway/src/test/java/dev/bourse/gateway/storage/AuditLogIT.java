@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Shows E15: the audit log cannot be changed, and a changed or missing entry is found. */
+/** The audit log cannot be changed, and a changed or missing entry is found. */
 class AuditLogIT {
     private static final Secret SECRET = Secret.of(new byte[32]);
     private static final long DAY = 86_400_000;

@@ -21,7 +21,7 @@ class CandleRingTest {
     }
 
     @Test
-    @DisplayName("E5: weeks start on Monday and months on their first day, in UTC")
+    @DisplayName("weeks start on Monday and months on their first day, in UTC")
     void calendar() {
         long time = micros("2024-02-29T13:47:59.999Z");
         assertThat(Period.SECOND.startOf(UTC, time)).isEqualTo(micros("2024-02-29T13:47:59Z"));
@@ -35,7 +35,7 @@ class CandleRingTest {
     }
 
     @Test
-    @DisplayName("E12: daily candles follow the trading calendar")
+    @DisplayName("daily candles follow the trading calendar")
     void tradingDay() {
         TradingCalendar newYork = TradingCalendar.of(TradingCalendar.US_EQUITIES);
         assertThat(Period.DAY.startOf(newYork, micros("2026-12-19T02:00:00Z")))

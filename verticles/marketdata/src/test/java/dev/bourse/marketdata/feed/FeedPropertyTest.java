@@ -105,7 +105,7 @@ class FeedPropertyTest {
     }
 
     @Property(tries = 15)
-    @Label("D2: with 1 % message loss, the received books equal the core's at the same event number")
+    @Label("with 1 % message loss, the received books equal the core's at the same event number")
     void onePercent(@ForAll long seed) {
         Link link = new Link(seed, 1 << 14, 10);
         int compared = 0;
@@ -127,7 +127,7 @@ class FeedPropertyTest {
     }
 
     @Property(tries = 10)
-    @Label("D2: a receiver that joins late or misses more events than are kept recovers by snapshots")
+    @Label("a receiver that joins late or misses more events than are kept recovers by snapshots")
     void lateOrDisconnected(@ForAll long seed) {
         Link link = new Link(seed, 256, 10);
         link.disconnected = true;
@@ -153,7 +153,7 @@ class FeedPropertyTest {
     }
 
     @Example
-    @Label("D2: if requests are lost, books are discarded after half a second and restored by snapshots")
+    @Label("if requests are lost, books are discarded after half a second and restored by snapshots")
     void requestsLost() {
         Link link = new Link(7, 1 << 14, 10);
         link.requestsLost = true;

@@ -22,7 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** E12: statistics and daily candles of an exchange with a trading calendar. */
+/** Statistics and daily candles of an exchange with a trading calendar. */
 class CalendarDaysTest {
     private static final TradingCalendar NEW_YORK = TradingCalendar.of(TradingCalendar.US_EQUITIES);
 

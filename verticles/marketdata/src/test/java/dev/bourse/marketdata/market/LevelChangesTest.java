@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** D2: updates of a book contain only the changed levels. */
+/** Updates of a book contain only the changed levels. */
 class LevelChangesTest {
     private static final long[] EMPTY = {};
 

@@ -28,7 +28,7 @@ class MarketModelPropertyTest {
     private static final MarketListener NO_LISTENER = new MarketListener() {};
 
     @Property(tries = 40)
-    @Label("E5: after every command, the rebuilt books equal the core's by order, by level and at the best price")
+    @Label("after every command, the rebuilt books equal the core's by order, by level and at the best price")
     void books(@ForAll long seed) {
         RandomMarket randomMarket = new RandomMarket(seed);
         MarketModel market = new MarketModel(MarketLimits.DEFAULTS, NO_LISTENER);
@@ -49,7 +49,7 @@ class MarketModelPropertyTest {
     }
 
     @Property(tries = 20)
-    @Label("D2: the indicative price is the one at which the core would match the collected orders")
+    @Label("the indicative price is the one at which the core would match the collected orders")
     void indication(@ForAll long seed) {
         RandomMarket randomMarket = new RandomMarket(seed);
         MarketModel market = new MarketModel(MarketLimits.DEFAULTS, NO_LISTENER);
@@ -68,7 +68,7 @@ class MarketModelPropertyTest {
     }
 
     @Property(tries = 20)
-    @Label("E5: candles, trades and statistics exactly equal a simple count of the matches")
+    @Label("candles, trades and statistics exactly equal a simple count of the matches")
     void candles(@ForAll long seed) {
         RandomMarket randomMarket = new RandomMarket(seed);
         MarketModel market = new MarketModel(MarketLimits.DEFAULTS, NO_LISTENER);

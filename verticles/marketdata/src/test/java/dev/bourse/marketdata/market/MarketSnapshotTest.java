@@ -22,7 +22,7 @@ class MarketSnapshotTest {
     private static final MarketListener NO_LISTENER = new MarketListener() {};
 
     @Property(tries = 20)
-    @Label("E5: a snapshot and the outputs after it give exactly the same market as all outputs")
+    @Label("a snapshot and the outputs after it give exactly the same market as all outputs")
     void restoresASnapshot(@ForAll long seed) {
         RandomMarket randomMarket = new RandomMarket(seed);
         MarketModel all = market();
@@ -55,7 +55,7 @@ class MarketSnapshotTest {
     }
 
     @Property(tries = 20)
-    @Label("E5: a market that starts from the exchange's state has its books and indicative prices")
+    @Label("a market that starts from the exchange's state has its books and indicative prices")
     void startsFromTheState(@ForAll long seed) {
         RandomMarket randomMarket = new RandomMarket(seed);
         MarketModel all = market();

@@ -64,7 +64,7 @@ class ExchangeMulticastIT {
     }
 
     @Test
-    @DisplayName("D2, E3: the received books equal those of the running exchange, although 1 % of datagrams are lost")
+    @DisplayName("the received books equal those of the running exchange, although 1 % of datagrams are lost")
     void books() {
         int port = 20_000 + (int) (ProcessHandle.current().pid() % 1_000) * 10;
         MulticastChannels channels =

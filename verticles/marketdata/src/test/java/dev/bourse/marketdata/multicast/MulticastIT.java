@@ -37,7 +37,7 @@ class MulticastIT {
     }
 
     @Test
-    @DisplayName("D2: the books of a sector equal the core's, although datagrams are lost and one of two senders ends")
+    @DisplayName("the books of a sector equal the core's, although datagrams are lost and one of two senders ends")
     void books() {
         int port = FreePorts.firstOf(4);
         MulticastChannels lineA = new MulticastChannels("224.20.32.41:" + port, "localhost:" + (port + 1), "localhost");

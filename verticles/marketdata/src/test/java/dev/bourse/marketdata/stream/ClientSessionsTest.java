@@ -144,7 +144,7 @@ class ClientSessionsTest {
     }
 
     @Property(tries = 20)
-    @Label("E5, D3: a client that applies snapshots and changes has the correct book, however slow it is")
+    @Label("a client that applies snapshots and changes has the correct book, however slow it is")
     void books(@ForAll long seed) {
         Exchange exchange = new Exchange(seed);
         SplittableRandom random = new SplittableRandom(seed);
@@ -189,7 +189,7 @@ class ClientSessionsTest {
     }
 
     @Example
-    @Label("D1: patterns select later instruments once each, and a slow client gets all of them in turn")
+    @Label("patterns select later instruments once each, and a slow client gets all of them in turn")
     void patterns() {
         ClientSessions sessions = new ClientSessions(1);
         Client client = new Client();
@@ -216,7 +216,7 @@ class ClientSessionsTest {
     }
 
     @Example
-    @Label("D3: a slow client gets the number of missed trades before the next trades")
+    @Label("a slow client gets the number of missed trades before the next trades")
     void trades() {
         Exchange exchange = new Exchange(3);
         ClientSessions sessions = new ClientSessions(1);
@@ -251,7 +251,7 @@ class ClientSessionsTest {
     }
 
     @Example
-    @Label("E5: the order of the clients changes with each tick, so that each of them is first sometimes")
+    @Label("the order of the clients changes with each tick, so that each of them is first sometimes")
     void fairness() {
         Exchange exchange = new Exchange(5);
         ClientSessions sessions = new ClientSessions(9);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Spreads, pairs, baskets, sectors, ratings and the index (A3, D1). */
+/** Spreads, pairs, baskets, sectors, ratings and the index. */
 class DerivedTopicsTest {
     private static final long MINUTE = 60_000;
     private static final long START = 1_700_000_040_000L;

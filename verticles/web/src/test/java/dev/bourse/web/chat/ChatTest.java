@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** B7: two processes share a cache that executes calls in any order. Only the first one receives its events. */
+/** Two processes share a cache that executes calls in any order. Only the first one receives its events. */
 class ChatTest {
     private final ShuffledCache cache = new ShuffledCache();
     private long nanos;

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Shows D1 and D3: a program gets the topics that it names, and a slow one needs no memory. */
+/** A program gets the topics that it names, and a slow one needs no memory. */
 class SubscriberTest implements ClientConnection {
     private final MarketView market = new MarketView();
     private final SignalLog log = new SignalLog();

@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** D1 and D3: a client gets the data of its view, as fast as it can process them. */
+/** A client gets the data of its view, as fast as it can process them. */
 class BrowserClientsTest extends ClientsFixture {
     @Test
     void theFirstFrameIsCompleteAndLaterOnesContainOnlyChanges() {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** D3: when a client may get its next frame. */
+/** When a client may get its next frame. */
 class FrameThrottleTest {
     private static final long NOW = 1_700_000_000_000L;
     private static final long HOUR = 3_600_000;

@@ -18,7 +18,7 @@ class LedgerTest {
     private static final int WORD = 2;
 
     @Property(tries = 30, shrinking = ShrinkingMode.OFF)
-    @Label("C6: accounts and holdings are found as in the JDK's maps while the ledger grows, and after it was restored")
+    @Label("accounts and holdings are found as in the JDK's maps while the ledger grows, and after it was restored")
     void findsAddedAccountsAndHoldings(@ForAll long seed) {
         // Given accounts and holdings in any order, each with a value
         SplittableRandom random = new SplittableRandom(seed);

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("B6: the exchange has capacities, which commands in the log set")
+@DisplayName("the exchange has capacities, which commands in the log set")
 class CapacityTest {
     private final TestExchange exchange = TestExchange.open();
 

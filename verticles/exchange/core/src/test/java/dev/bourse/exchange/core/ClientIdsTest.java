@@ -26,7 +26,7 @@ class ClientIdsTest {
     private final OutputNumbering numbering = new OutputNumbering();
 
     @Property(tries = 60, shrinking = ShrinkingMode.OFF)
-    @Label("E3: client order ids lead to their open orders, and the latest ones are still known after that")
+    @Label("client order ids lead to their open orders, and the latest ones are still known after that")
     void knowsOpenAndLatestIds(@ForAll long seed) {
         // Given a table that has to grow, with up to 700 open orders
         SplittableRandom random = new SplittableRandom(seed);
@@ -68,7 +68,7 @@ class ClientIdsTest {
     }
 
     @Example
-    @Label("E3: an id has 1 to 36 printable characters and nothing after them")
+    @Label("an id has 1 to 36 printable characters and nothing after them")
     void validIds() {
         assertThat(id(new Key(1, "a")).isText()).isTrue();
         assertThat(id(new Key(1, "12345678")).isText()).isTrue();

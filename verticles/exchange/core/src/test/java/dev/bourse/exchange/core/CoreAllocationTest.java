@@ -13,7 +13,7 @@ import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("C6: no garbage on the core's hot path")
+@DisplayName("no garbage on the core's hot path")
 class CoreAllocationTest {
     @Test
     @DisplayName(

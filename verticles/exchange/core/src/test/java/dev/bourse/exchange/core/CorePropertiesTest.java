@@ -21,7 +21,7 @@ class CorePropertiesTest {
     private static final int COMMANDS = 4_000;
 
     @Property(tries = 60)
-    @Label("E2: after every command, the balances equal those of an independent ledger and are not negative")
+    @Label("after every command, the balances equal those of an independent ledger and are not negative")
     void balancesEqualAnIndependentLedger(@ForAll long seed) {
         RandomCommands commands = new RandomCommands(seed);
         ExchangeCore core = new ExchangeCore(16);
@@ -46,7 +46,7 @@ class CorePropertiesTest {
     }
 
     @Property(tries = 40)
-    @Label("E2: no command causes a trade outside the price band, except in an auction")
+    @Label("no command causes a trade outside the price band, except in an auction")
     void nothingTradesOutsideThePriceBand(@ForAll long seed) {
         RandomCommands commands = new RandomCommands(seed);
         ExchangeCore core = new ExchangeCore(16);
@@ -59,7 +59,7 @@ class CorePropertiesTest {
     }
 
     @Property(tries = 40)
-    @Label("C2, C3: a restored core continues with the same outputs, the same state and the same next snapshot")
+    @Label("a restored core continues with the same outputs, the same state and the same next snapshot")
     void aRestoredCoreContinuesIdentically(@ForAll long seed, @ForAll @IntRange(min = 0, max = COMMANDS) int at) {
         RandomCommands commands = new RandomCommands(seed);
         ExchangeCore original = new ExchangeCore(16);

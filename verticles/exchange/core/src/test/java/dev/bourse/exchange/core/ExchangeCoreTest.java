@@ -13,7 +13,7 @@ class ExchangeCoreTest {
     private final TestExchange exchange = TestExchange.open();
 
     @Test
-    @DisplayName("E4: a match gives two executions with their fees, and the price improvement is released exactly")
+    @DisplayName("a match gives two executions with their fees, and the price improvement is released exactly")
     void match() {
         exchange.sell(ALICE, 10, 99);
 

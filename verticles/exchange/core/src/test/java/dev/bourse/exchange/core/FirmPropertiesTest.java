@@ -40,13 +40,13 @@ class FirmPropertiesTest {
     private static final int BLOCK = NORTH + 2;
 
     @Property(tries = 15, shrinking = ShrinkingMode.OFF)
-    @Label("E13: the core rejects exactly the orders and allocations that break a limit in a simple model")
+    @Label("the core rejects exactly the orders and allocations that break a limit in a simple model")
     void limitsAgreeWithTheModel(@ForAll long seed) {
         new Run(seed, 8).steps(500);
     }
 
     @Example
-    @Label("E13: with 10,000 customers, each limit of a customer and of the firm is reached and holds")
+    @Label("with 10,000 customers, each limit of a customer and of the firm is reached and holds")
     void tenThousandCustomers() {
         Run run = new Run(1, 10_000);
         run.steps(3_000);

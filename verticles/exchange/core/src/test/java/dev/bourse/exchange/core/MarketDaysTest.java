@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** E12: markets open, close and end their days when the log reaches the scheduled time. */
+/** Markets open, close and end their days when the log reaches the scheduled time. */
 class MarketDaysTest {
     private static final long HOUR = 3_600_000_000L;
     private static final long DAY = 24 * HOUR;

@@ -23,7 +23,7 @@ class OrderLifeTest {
     private final TestExchange exchange = TestExchange.open();
 
     @Test
-    @DisplayName("E2: a buy holds its value with the higher fee, a sell holds its shares, and a cancel releases both")
+    @DisplayName("a buy holds its value with the higher fee, a sell holds its shares, and a cancel releases both")
     void holdAndRelease() {
         exchange.buy(ALICE, 7, 999);
         // 7 x 999 = 6993, and 20 basis points of it rounded down are 13.
@@ -38,7 +38,7 @@ class OrderLifeTest {
     }
 
     @Test
-    @DisplayName("E2: after a partial fill, an order holds exactly the amount for its open quantity")
+    @DisplayName("after a partial fill, an order holds exactly the amount for its open quantity")
     void partialFill() {
         exchange.buy(ALICE, 10, 1_000);
         assertThat(exchange.held(ALICE, USD)).isEqualTo(10_020);
@@ -51,7 +51,7 @@ class OrderLifeTest {
     }
 
     @Test
-    @DisplayName("E2: an order that exceeds the available balance is rejected and changes nothing")
+    @DisplayName("an order that exceeds the available balance is rejected and changes nothing")
     void insufficient() {
         assertThat(reason(exchange.buy(ALICE, 1_000, 1_000))).isEqualTo("INSUFFICIENT_FUNDS");
         assertThat(reason(exchange.sell(ALICE, 1_001, 1))).isEqualTo("INSUFFICIENT_SHARES");
@@ -60,7 +60,7 @@ class OrderLifeTest {
     }
 
     @Test
-    @DisplayName("E3: a client order id is any text, and an account can use it once, even if the order has ended")
+    @DisplayName("a client order id is any text, and an account can use it once, even if the order has ended")
     void clientOrderIds() {
         List<String> reasons = new ArrayList<>();
         String uuid = "6f1c2b9e-6a0b-4c9e-9d3e-1b2a3c4d5e6f";
@@ -82,7 +82,7 @@ class OrderLifeTest {
     }
 
     @Test
-    @DisplayName("E3: a repeated order is reported as a duplicate, even if its account can no longer trade")
+    @DisplayName("a repeated order is reported as a duplicate, even if its account can no longer trade")
     void aRepeatedOrderIsADuplicateAfterTheKillSwitch() {
         assertThat(placeUnfilled(ALICE, "x")).isEqualTo("taken");
         exchange.send(w -> w.setKillSwitch(0, ALICE, Flag.YES));
@@ -102,7 +102,7 @@ class OrderLifeTest {
     }
 
     @Test
-    @DisplayName("E3: the value 0 is rejected in optional fields, because it is not the same as no value")
+    @DisplayName("the value 0 is rejected in optional fields, because it is not the same as no value")
     void zeroIsNotAbsent() {
         exchange.sell(BOB, 5, 100);
         assertThat(reason(exchange.place(
@@ -149,7 +149,7 @@ class OrderLifeTest {
     }
 
     @Test
-    @DisplayName("E2: an order that is filled in parts pays the fee of its total value")
+    @DisplayName("an order that is filled in parts pays the fee of its total value")
     void feeOfParts() {
         // Given an order of 4,000, of which the maker pays 10 basis points and the taker 20
         exchange.sell(BOB, 40, 100);
@@ -166,7 +166,7 @@ class OrderLifeTest {
     }
 
     @Test
-    @DisplayName("E2: the taker and maker fees of an order are added, each at its own rate, and rounded once")
+    @DisplayName("the taker and maker fees of an order are added, each at its own rate, and rounded once")
     void feeOfBothSides() {
         // Given a buy that takes 4 x 100 at 20 basis points, which is 0.8, and rests with the other 16
         exchange.sell(BOB, 4, 100);
@@ -183,7 +183,7 @@ class OrderLifeTest {
     }
 
     @Test
-    @DisplayName("E2: a repeated transfer is made only once, and no other transfer can have its reference")
+    @DisplayName("a repeated transfer is made only once, and no other transfer can have its reference")
     void references() {
         long highest = Long.MAX_VALUE;
         assertThat(exchange.send(w -> w.deposit(0, ALICE, USD, 5, highest))).hasSize(1);
@@ -202,7 +202,7 @@ class OrderLifeTest {
     }
 
     @Test
-    @DisplayName("E3: a cancellation contains the client order id and the filled quantity")
+    @DisplayName("a cancellation contains the client order id and the filled quantity")
     void aCancellationContainsTheFilledQuantity() {
         exchange.buy(ALICE, 5, 100);
         long order = exchange.lastOrderId;
@@ -332,7 +332,7 @@ class OrderLifeTest {
     }
 
     @Test
-    @DisplayName("C1: bytes that are not a command are rejected and counted, and change nothing else")
+    @DisplayName("bytes that are not a command are rejected and counted, and change nothing else")
     void malformed() {
         exchange.buy(ALICE, 1, 100);
         for (int length = 0; length < CommandWriter.PLACE; length++) {

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** E2: volatility auctions, halts of the whole market, and delisting. */
+/** Volatility auctions, halts of the whole market, and delisting. */
 class PhasesOfMarketTest {
     private static final int OTHER = 8;
     private static final int CLOSED = 9;

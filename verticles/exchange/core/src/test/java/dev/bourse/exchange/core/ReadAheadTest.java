@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("C6: reading ahead")
+@DisplayName("reading ahead")
 class ReadAheadTest {
     @ParameterizedTest(name = "mostly moves: {0}")
     @ValueSource(booleans = {false, true})

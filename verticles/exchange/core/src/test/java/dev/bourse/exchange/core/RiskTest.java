@@ -30,7 +30,7 @@ class RiskTest {
     }
 
     @Test
-    @DisplayName("E2: an order above the maximum quantity of the instrument or of the account is rejected")
+    @DisplayName("an order above the maximum quantity of the instrument or of the account is rejected")
     void orderQuantity() {
         limitInstrument(10, 0, 0, 0);
         assertThat(reason(exchange.buy(ALICE, 11, 100))).isEqualTo("MAX_ORDER_QUANTITY");
@@ -40,7 +40,7 @@ class RiskTest {
     }
 
     @Test
-    @DisplayName("E2: an order above the maximum value is rejected")
+    @DisplayName("an order above the maximum value is rejected")
     void orderValue() {
         limitAccount(0, 0, 0, 1_000, 0, 0);
         assertThat(reason(exchange.buy(ALICE, 10, 101))).isEqualTo("MAX_ORDER_VALUE");
@@ -48,7 +48,7 @@ class RiskTest {
     }
 
     @Test
-    @DisplayName("E2: the owned lots and open buys of an account never exceed the maximum position")
+    @DisplayName("the owned lots and open buys of an account never exceed the maximum position")
     void position() {
         limitInstrument(0, 0, 1_010, 0);
         exchange.buy(ALICE, 6, 100);
@@ -58,7 +58,7 @@ class RiskTest {
     }
 
     @Test
-    @DisplayName("E2: an account cannot have more open orders than its maximum, and a cancel allows another one")
+    @DisplayName("an account cannot have more open orders than its maximum, and a cancel allows another one")
     void openOrders() {
         limitAccount(1, 0, 0, 0, 0, 0);
         exchange.buy(ALICE, 1, 100);
@@ -68,7 +68,7 @@ class RiskTest {
     }
 
     @Test
-    @DisplayName("E2: the traded and open lots of a day have a maximum, and restart from zero at the end of the day")
+    @DisplayName("the traded and open lots of a day have a maximum, and restart from zero at the end of the day")
     void dayVolume() {
         limitInstrument(0, 0, 0, 10);
         exchange.sell(BOB, 6, 100);
@@ -79,7 +79,7 @@ class RiskTest {
     }
 
     @Test
-    @DisplayName("E2: a buy too far above the market price, or a sell too far below it, is rejected")
+    @DisplayName("a buy too far above the market price, or a sell too far below it, is rejected")
     void collar() {
         exchange.send(w -> w.market().setPriceBands(0, ACME_USD, 0, 1_000, 200));
         assertThat(exchange.buy(ALICE, 1, 221)).singleElement().asString().contains(" allowed=220 ");
@@ -92,7 +92,7 @@ class RiskTest {
     }
 
     @Test
-    @DisplayName("E2: in a new instrument, the first offer is the market price for the collar")
+    @DisplayName("in a new instrument, the first offer is the market price for the collar")
     void firstTrade() {
         TestExchange exchange = TestExchange.openWithPriceLimits();
         exchange.sell(BOB, 1, 100);
@@ -112,7 +112,7 @@ class RiskTest {
     }
 
     @Test
-    @DisplayName("E2: the collar of a stop order is around its stop price, not around the market price")
+    @DisplayName("the collar of a stop order is around its stop price, not around the market price")
     void collarOfStops() {
         exchange.send(w -> w.market().setPriceBands(0, ACME_USD, 0, 1_000, KEEP));
         exchange.sell(BOB, 1, 100);
@@ -134,7 +134,7 @@ class RiskTest {
     }
 
     @Test
-    @DisplayName("E2: single limits can be changed, and the output has all limits before and after the change")
+    @DisplayName("single limits can be changed, and the output has all limits before and after the change")
     void partOfTheLimits() {
         limitInstrument(10, 0, 0, 7);
         assertThat(exchange.send(w -> w.market().setInstrumentLimits(0, ACME_USD, KEEP, 5_000, KEEP, 0)))
@@ -155,7 +155,7 @@ class RiskTest {
     }
 
     @Test
-    @DisplayName("E2: a limit of -1 allows nothing, so an account that may have no position can only sell")
+    @DisplayName("a limit of -1 allows nothing, so an account that may have no position can only sell")
     void nothingAllowed() {
         limitAccount(0, 0, 0, 0, -1, 0);
         assertThat(reason(exchange.buy(ALICE, 1, 100))).isEqualTo("MAX_POSITION");
@@ -163,7 +163,7 @@ class RiskTest {
     }
 
     @Test
-    @DisplayName("E2: orders per second are counted by the log's time, and the next second starts at zero")
+    @DisplayName("orders per second are counted by the log's time, and the next second starts at zero")
     void rate() {
         limitAccount(0, 2, 0, 0, 0, 0);
         exchange.now = 5_999_998;
@@ -176,7 +176,7 @@ class RiskTest {
     }
 
     @Test
-    @DisplayName("E8: only verified accounts can withdraw and place orders")
+    @DisplayName("only verified accounts can withdraw and place orders")
     void accountStatus() {
         exchange.send(w -> w.changeKyc(0, ALICE, Kyc.PENDING));
         assertThat(reason(exchange.buy(ALICE, 1, 100))).isEqualTo("ACCOUNT_NOT_VERIFIED");
@@ -188,7 +188,7 @@ class RiskTest {
     }
 
     @Test
-    @DisplayName("E2: an engaged kill switch cancels all orders, newest first, and blocks orders and withdrawals")
+    @DisplayName("an engaged kill switch cancels all orders, newest first, and blocks orders and withdrawals")
     void killSwitch() {
         exchange.buy(ALICE, 1, 100);
         long first = exchange.lastOrderId;
@@ -211,7 +211,7 @@ class RiskTest {
     }
 
     @Test
-    @DisplayName("E2: a halted or closed instrument rejects orders, and an auction only accepts those that can wait")
+    @DisplayName("a halted or closed instrument rejects orders, and an auction only accepts those that can wait")
     void instrumentStatus() {
         exchange.phase(Phase.HALTED);
         assertThat(reason(exchange.buy(ALICE, 1, 100))).isEqualTo("PHASE_REFUSES_ORDERS");

@@ -70,7 +70,7 @@ class TransferPropertiesTest {
     }
 
     @Property(tries = 200)
-    @Label("C11: no sequence of transfers, trades and restarts makes or loses money, and a replay gives the same state")
+    @Label("no sequence of transfers, trades and restarts makes or loses money, and a replay gives the same state")
     void moneyIsNeitherMadeNorLost(@ForAll("steps") List<Step> steps) {
         Run run = new Run();
         for (Step step : steps) {

@@ -23,8 +23,7 @@ class TransfersTest {
     private final TestExchange exchange = TestExchange.open();
 
     @Test
-    @DisplayName(
-            "C11: a withdrawal is held when requested, and leaves the account when the payment service has paid it")
+    @DisplayName("a withdrawal is held when requested, and leaves the account when the payment service has paid it")
     void aWithdrawalIsPaid() {
         TransferKey withdrawal = withdraw(ALICE, 300, "rent");
         String terms = "TransferChanged reference=rent accountId=1 transferId=" + withdrawal.id() + " amount=300";
@@ -37,7 +36,7 @@ class TransfersTest {
     }
 
     @Test
-    @DisplayName("C11: a refused withdrawal returns to the account, with the reason")
+    @DisplayName("a refused withdrawal returns to the account, with the reason")
     void aWithdrawalIsRefused() {
         TransferKey withdrawal = withdraw(ALICE, 300, "rent");
         change(withdrawal, APPROVED);
@@ -48,7 +47,7 @@ class TransfersTest {
     }
 
     @Test
-    @DisplayName("C11: an announced deposit is only added when it is paid")
+    @DisplayName("an announced deposit is only added when it is paid")
     void aDepositIsPaid() {
         TransferKey deposit = announce(500, "salary");
         change(deposit, APPROVED);
@@ -61,7 +60,7 @@ class TransfersTest {
     }
 
     @Test
-    @DisplayName("C11: a repeated answer changes nothing, and a final state cannot change")
+    @DisplayName("a repeated answer changes nothing, and a final state cannot change")
     void answersAreIdempotent() {
         TransferKey withdrawal = withdraw(ALICE, 300, "rent");
         assertThat(reason(change(withdrawal, PAID))).isEqualTo("INVALID_TRANSFER_STATE");
@@ -115,7 +114,7 @@ class TransfersTest {
     }
 
     @Test
-    @DisplayName("E2: the kill switch and a suspension also stop the approval of a withdrawal")
+    @DisplayName("the kill switch and a suspension also stop the approval of a withdrawal")
     void approvalNeedsAnAccountInGoodStanding() {
         TransferKey withdrawal = withdraw(ALICE, 300, "rent");
         exchange.send(w -> w.setKillSwitch(0, ALICE, Flag.YES));
@@ -165,7 +164,7 @@ class TransfersTest {
     }
 
     @Test
-    @DisplayName("C11: the answer of an identity check only counts if no one has changed the state since")
+    @DisplayName("the answer of an identity check only counts if no one has changed the state since")
     void identityChecks() {
         exchange.send(w -> w.openAccount(0, 3));
         exchange.send(w -> w.changeKyc(0, 3, Kyc.PENDING));

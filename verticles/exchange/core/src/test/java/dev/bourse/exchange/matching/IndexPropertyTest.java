@@ -14,7 +14,7 @@ import net.jqwik.api.Label;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
-/** E4: the indexes of orders and price levels behave like the JDK's maps. */
+/** The indexes of orders and price levels behave like the JDK's maps. */
 class IndexPropertyTest {
     @Property(tries = 50, shrinking = ShrinkingMode.OFF)
     @Label("the order index finds exactly the open orders, for consecutive, strided and arbitrary ids")

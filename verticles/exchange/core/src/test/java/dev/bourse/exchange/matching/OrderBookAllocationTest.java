@@ -9,7 +9,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@DisplayName("C6: no garbage on the hot path")
+@DisplayName("no garbage on the hot path")
 class OrderBookAllocationTest {
     private static final int COMMANDS = 200_000;
 

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("E4: known edge cases of order books")
+@DisplayName("known edge cases of order books")
 class OrderBookEdgeCasesTest {
     private final Trader trader = new Trader();
 

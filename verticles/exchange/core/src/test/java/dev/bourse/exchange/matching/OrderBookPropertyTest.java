@@ -6,8 +6,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
 /**
- * E4: the book gives the same events as a naive model for millions of random commands.
- * {@code -Dbourse.matching.commands=N} sets the number of commands in a try.
+ * The book gives the same events as a naive model for millions of random commands. {@code -Dbourse.matching.commands=N}
+ * sets the number of commands in a try.
  */
 class OrderBookPropertyTest {
     private static final int COMMANDS = Integer.getInteger("bourse.matching.commands", 50_000);

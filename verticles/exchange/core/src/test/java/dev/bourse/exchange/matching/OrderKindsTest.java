@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("E4: kinds of orders")
+@DisplayName("kinds of orders")
 class OrderKindsTest {
     private final Trader trader = new Trader();
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("E4: trading phases, auctions and price bands")
+@DisplayName("trading phases, auctions and price bands")
 class PhasesTest {
     private final Trader trader = new Trader();
     private final AuctionPrice auction = new AuctionPrice();

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * E3: each command is applied exactly once, even after failures. The tests add assets, because this command has exactly
- * one output.
+ * Each command is applied exactly once, even after failures. The tests add assets, because this command has exactly one
+ * output.
  */
 class SequencedExchangeTest implements SequencedExchange.Listener {
     private static final long CLIENT = 77;

@@ -32,13 +32,13 @@ class SnapshotTest {
     }
 
     @Property
-    @Label("C3: a reader returns the numbers that were written")
+    @Label("a reader returns the numbers that were written")
     void theReaderReturnsTheWrittenNumbers(@ForAll long[] numbers) {
         assertThat(read(write(numbers), numbers.length)).isEqualTo(numbers);
     }
 
     @Example
-    @Label("C3: a snapshot of many blocks can be read, but not if it is truncated or changed")
+    @Label("a snapshot of many blocks can be read, but not if it is truncated or changed")
     void aDamagedSnapshotIsRejected() {
         long[] numbers = new long[40_000];
         Arrays.setAll(numbers, i -> i * 0x9E3779B97F4A7C15L);
@@ -54,7 +54,7 @@ class SnapshotTest {
     }
 
     @Example
-    @Label("C3: the error message names the problem")
+    @Label("the error message names the problem")
     void theErrorMessageNamesTheProblem() {
         assertThatThrownBy(() -> read(new byte[100], 1)).hasMessage("not a snapshot: the first bytes are wrong");
         byte[] newer = write(1);

@@ -40,7 +40,7 @@ class RequestHostTest {
     private @Nullable SequencerNode node;
 
     @Test
-    @DisplayName("C11: each withdrawal is paid once over restarts of service and node, and with two services")
+    @DisplayName("each withdrawal is paid once over restarts of service and node, and with two services")
     void eachWithdrawalIsPaidOnce() throws Exception {
         NodeOptions options = NodeUnderTest.options(directory, 0, 1, FreePorts.firstOf(NodePorts.OF_A_NODE));
         node = SequencerNode.start(options, why -> {});

@@ -14,7 +14,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** Shows D6 and D10: one book over all venues, and the cheapest way through it. */
+/** One book over all venues, and the cheapest way through it. */
 class RoutingDecisionTest {
     private static final long NOW = 1_000_000;
 
