@@ -134,7 +134,7 @@ spec:
             matchExpressions:
               - key: app.kubernetes.io/component
                 operator: In
-                values: ["gateway", "marketdata", "analytics", "history", "reporting"]
+                values: ["gateway", "marketdata", "history", "reporting"]
       ports:
         - protocol: TCP
           port: http

@@ -22,7 +22,7 @@ spec:
             matchExpressions:
               - key: app.kubernetes.io/component
                 operator: In
-                values: ["exchange", "gateway", "fix", "marketdata", "analytics", "history", "reporting", "data"]
+                values: ["exchange", "gateway", "fix", "marketdata", "history", "reporting", "data"]
       ports: &ports
         - protocol: UDP
           port: 9700
@@ -43,7 +43,7 @@ spec:
     matchExpressions:
       - key: app.kubernetes.io/component
         operator: In
-        values: ["gateway", "fix", "marketdata", "analytics", "history", "reporting", "data"]
+        values: ["gateway", "fix", "marketdata", "history", "reporting", "data"]
   policyTypes: ["Ingress", "Egress"]
   ingress:
     - from: &exchange

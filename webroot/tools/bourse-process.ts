@@ -9,7 +9,7 @@ import { createInterface } from 'node:readline';
 import type { Browser, Page } from 'playwright-core';
 import { launchChromium } from '../test/browser/harness/chromium.ts';
 
-const GROUPS = ['management', 'web', 'gateway', 'fix', 'marketdata', 'analytics', 'history', 'reporting'];
+const GROUPS = ['management', 'web', 'gateway', 'fix', 'marketdata', 'history', 'reporting'];
 const LOW_PRIORITY = 15;
 const PASSWORD_FILE = '.bourse/gateway/operator-password';
 

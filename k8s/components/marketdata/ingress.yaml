@@ -11,16 +11,6 @@
 - op: add
   path: /spec/rules/0/http/paths/-
   value:
-    path: /v1/analytics
-    pathType: Prefix
-    backend:
-      service:
-        name: bourse-analytics
-        port:
-          name: http
-- op: add
-  path: /spec/rules/0/http/paths/-
-  value:
     path: /v1/history
     pathType: Prefix
     backend:

@@ -1,10 +1,9 @@
-# Adds market data, analytics and the history to a running exchange (StatefulSet and headless Service bourse-exchange). They get the
+# Adds market data and the history to a running exchange (StatefulSet and headless Service bourse-exchange). They get the
 # public key and the ended sessions from the gateway.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:
   - marketdata.yaml
-  - analytics.yaml
   - history.yaml
   - network.yaml
 configMapGenerator:
@@ -12,7 +11,6 @@ configMapGenerator:
     behavior: merge
     literals:
       - BOURSE_WEB_MARKETDATA=http://bourse-marketdata
-      - BOURSE_WEB_ANALYTICS=http://bourse-analytics
       - BOURSE_WEB_HISTORY=http://bourse-history
 patches:
   - path: ingress.yaml

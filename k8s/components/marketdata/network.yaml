@@ -1,5 +1,4 @@
-# All pods and clients can reach them. Market data is public. Analytics need the token of an operator or auditor, and the
-# history that of any user.
+# All pods and clients can reach them. Market data is public. The history needs the token of a user.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -9,21 +8,6 @@ spec:
     matchLabels:
       app.kubernetes.io/name: bourse
       app.kubernetes.io/component: marketdata
-  policyTypes: ["Ingress"]
-  ingress:
-    - ports:
-        - protocol: TCP
-          port: http
----
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: bourse-analytics
-spec:
-  podSelector:
-    matchLabels:
-      app.kubernetes.io/name: bourse
-      app.kubernetes.io/component: analytics
   policyTypes: ["Ingress"]
   ingress:
     - ports:
@@ -45,7 +29,7 @@ spec:
         - protocol: TCP
           port: http
 ---
-# All ask the gateway for the ended sessions each second.
+# Both ask the gateway for the ended sessions each second.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -55,7 +39,7 @@ spec:
     matchExpressions:
       - key: app.kubernetes.io/component
         operator: In
-        values: ["marketdata", "analytics", "history"]
+        values: ["marketdata", "history"]
   policyTypes: ["Egress"]
   egress:
     - to:

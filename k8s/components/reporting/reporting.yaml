@@ -1,18 +1,19 @@
 # Writes the reports to PostgreSQL and answers with them. Two equal pods: one writes, the other replaces it, and both
-# answer.
+# answer. Each has the live reports in its memory, and their snapshots on its volume.
 apiVersion: apps/v1
-kind: Deployment
+kind: StatefulSet
 metadata:
   name: bourse-reporting
   labels:
     app.kubernetes.io/component: reporting
 spec:
+  serviceName: bourse-reporting
   replicas: 2
+  # The pods are independent, so both can start at once.
+  podManagementPolicy: Parallel
   minReadySeconds: 5
-  strategy:
+  updateStrategy:
     type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
   selector:
     matchLabels:
       app.kubernetes.io/name: bourse-trading
@@ -80,6 +81,8 @@ spec:
               value: 0.0.0.0
             - name: BOURSE_REPORTING_PORT
               value: "8093"
+            - name: BOURSE_REPORTING_SNAPSHOT_FOLDER
+              value: /data/reporting
             - name: BOURSE_DATABASE_URL
               valueFrom:
                 secretKeyRef:
@@ -121,9 +124,9 @@ spec:
           resources:
             requests:
               cpu: 500m
-              memory: 1Gi
+              memory: 2Gi
             limits:
-              memory: 1Gi
+              memory: 2Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -136,6 +139,8 @@ spec:
               readOnly: true
             - name: shared-memory
               mountPath: /dev/shm
+            - name: data
+              mountPath: /data
             - name: temporary
               mountPath: /tmp
       volumes:
@@ -150,10 +155,18 @@ spec:
         - name: shared-memory
           emptyDir:
             medium: Memory
-            sizeLimit: 512Mi
+            sizeLimit: 768Mi
         - name: temporary
           emptyDir:
             sizeLimit: 256Mi
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: ["ReadWriteOnce"]
+        resources:
+          requests:
+            storage: 2Gi
 ---
 apiVersion: v1
 kind: Service

@@ -35,8 +35,6 @@ images:
     newTag: 0.1.0
   - name: bourse-marketdata
     newTag: 0.1.0
-  - name: bourse-analytics
-    newTag: 0.1.0
   - name: bourse-reporting
     newTag: 0.1.0
   - name: bourse-history

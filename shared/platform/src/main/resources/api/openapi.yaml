@@ -2543,8 +2543,8 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
-  /v1/analytics/accounts:
-    x-group: analytics
+  /v1/reports/live/accounts:
+    x-group: reporting
     get:
       operationId: accountsByRisk
       x-roles: [operator, auditor]
@@ -2584,8 +2584,8 @@ paths:
         '403': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
-  /v1/analytics/turnover:
-    x-group: analytics
+  /v1/reports/live/turnover:
+    x-group: reporting
     get:
       operationId: turnover
       x-roles: [operator, auditor]

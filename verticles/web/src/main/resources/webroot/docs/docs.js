@@ -6,7 +6,7 @@ const GROUPS = new Map([
   ['gateway', 'Trading and accounts'],
   ['marketdata', 'Market data'],
   ['web', 'Analysis'],
-  ['analytics', 'Risk and turnover'],
+  ['reporting', 'Reports'],
   ['history', 'History'],
   ['management', 'Management, at the management port of each process'],
 ]);

@@ -38,9 +38,9 @@ final class LiveMarket implements AutoCloseable {
         values.put("exchange.port", String.valueOf(FreePorts.firstOf(10)));
         values.put("gateway.folder", folder.resolve("gateway").toString());
         values.put("marketdata.folder", folder.resolve("marketdata").toString());
-        values.put("analytics.snapshot-folder", folder.resolve("analytics").toString());
+        values.put("reporting.snapshot-folder", folder.resolve("reporting").toString());
         values.put("history.folder", folder.resolve("history").toString());
-        for (String group : List.of("web", "gateway", "fix", "marketdata", "analytics", "history", "reporting")) {
+        for (String group : List.of("web", "gateway", "fix", "marketdata", "history", "reporting")) {
             values.put(group + ".port", "0");
         }
         values.put("participants.stocks", "10");

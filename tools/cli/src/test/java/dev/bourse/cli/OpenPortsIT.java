@@ -74,8 +74,7 @@ class OpenPortsIT {
         List<String> command = JavaCommand.of(Bourse.class, JavaCommand.quick("-Xmx768m"));
         command.addAll(
                 List.of("--exchange.port=" + EXCHANGE_PORT, "--fix.port=" + FIX_PORT, "--participants.stocks=5"));
-        for (String group :
-                List.of("management", "web", "gateway", "marketdata", "analytics", "history", "reporting")) {
+        for (String group : List.of("management", "web", "gateway", "marketdata", "history", "reporting")) {
             command.add("--" + group + ".port=0");
         }
         Process started = ChildProcess.withoutLog(Command.prepare(Map.of(), command.toArray(String[]::new))

@@ -50,9 +50,9 @@ class ScriptIT {
     @CsvSource(delimiter = '|', textBlock = """
         rnu              | 'rnu' is not a command, './bourse help' lists them
         start            | start needs a group after it: all data state classification web exchange marketdata \
-        analytics history gateway fix reporting
+        history gateway fix reporting
         start dta        | 'dta' is not a group, there are: data state classification web exchange marketdata \
-        analytics history gateway fix reporting
+        history gateway fix reporting
         run --feed       | --feed needs a file after it
         run --feed=/no/x | the feed '/no/x' is no file that can be read, check its name
         analyse          | analyse needs a file after it, './bourse help' shows how

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 record StandaloneProcess(Process process, String page, List<String> printed) {
     private static final Pattern PAGE = Pattern.compile("Bourse is at (http://\\S+)/");
     private static final List<String> SERVERS =
-            List.of("management", "web", "gateway", "fix", "marketdata", "analytics", "reporting", "history");
+            List.of("management", "web", "gateway", "fix", "marketdata", "reporting", "history");
     private static final long TIMEOUT_MINUTES = 5;
 
     /** Starts the process in a folder, and returns when it is ready. */

@@ -2,6 +2,8 @@ package dev.bourse.reporting;
 
 import dev.bourse.database.Database;
 import dev.bourse.exchange.client.ConnectedOutputs;
+import dev.bourse.exchange.follow.ModelHost;
+import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
@@ -11,12 +13,16 @@ import dev.bourse.platform.launch.ServiceGroup;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
+import dev.bourse.reporting.live.Replica;
 import dev.bourse.reporting.query.Reconciliation;
 import dev.bourse.reporting.query.Reports;
 import dev.bourse.reporting.rest.AccountSource;
+import dev.bourse.reporting.rest.LiveReports;
 import dev.bourse.reporting.rest.ReportingApi;
+import dev.bourse.reporting.rest.StoredReports;
 import dev.bourse.reporting.storage.ReportWriter;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,14 +31,21 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The reporting group: a reader of the exchange's outputs, a writer to the database and a REST server. It starts
- * without the database, and writes as soon as that is available.
+ * The reporting group: two readers of the exchange's outputs behind one REST server. One reader writes the stored
+ * reports to the database, as soon as that is available and no other process writes. The other keeps the live reports
+ * in memory, so that every process answers them, whatever happens to the database.
  */
 public final class ReportingGroup extends ServiceGroup {
+    /** The name of the live reports' model in metrics, snapshots and the readiness check. */
+    public static final String LIVE = "live-reports";
+
     private static final String NAME = "reporting";
+    /** Queries that may wait for the live reports. Each of them may read all accounts. */
+    private static final int MAX_QUERIES = 64;
 
     private final Function<Settings, FollowedOutputs.Source> sources;
     private final Optional<Gateway> gateway;
+    private final boolean stores;
 
     /**
      * A gateway in the same process.
@@ -52,38 +65,76 @@ public final class ReportingGroup extends ServiceGroup {
      * @param gateway the gateway in this process, empty to use the gateway in the settings
      */
     public ReportingGroup(Function<Settings, FollowedOutputs.Source> sources, Optional<Gateway> gateway) {
+        this(sources, gateway, true);
+    }
+
+    private ReportingGroup(
+            Function<Settings, FollowedOutputs.Source> sources, Optional<Gateway> gateway, boolean stores) {
         super(NAME, gateway.map(Gateway::sessions));
         this.sources = sources;
         this.gateway = gateway;
+        this.stores = stores;
+    }
+
+    /** Answers only the live reports and never opens a database, for an exchange that is restored from an archive. */
+    public static ReportingGroup liveOnly(FollowedOutputs.Source outputs, SessionSource sessions) {
+        return new ReportingGroup(settings -> outputs, Optional.of(new Gateway(sessions, Optional::empty)), false);
     }
 
     @Override
     public void check(Settings settings) {
-        ReportingOptions.from(settings);
+        ReportingOptions.from(settings, stores);
         Objects.requireNonNull(sources.apply(settings));
     }
 
     @Override
     protected Future<?> start(Node node, Settings settings, Vertx vertx) {
-        ReportingOptions options = ReportingOptions.from(settings);
+        ReportingOptions options = ReportingOptions.from(settings, stores);
         FollowedOutputs.Source outputs = sources.apply(settings);
-        Database database = Database.of(vertx, options.database());
+        Clock clock = node.clock();
+        ModelSnapshots snapshots = new ModelSnapshots(LIVE, Replica.LAYOUT, options.snapshots());
+        ModelHost<Replica> replica = new ModelHost<>(outputs, snapshots, Replica::new, clock, MAX_QUERIES);
+        closeOnStop(node, replica);
+        Promise<Void> listening = Promise.promise();
+        Optional<StoredReports> stored = options.database()
+                .map(database ->
+                        store(node, vertx, options, Database.of(vertx, database), outputs, listening.future()));
+        return listen(
+                        vertx,
+                        clock,
+                        options.address(),
+                        options.sessions(),
+                        sessions -> new ReportingApi(sessions, clock)
+                                .router(vertx, new LiveReports(vertx, replica), stored))
+                .onSuccess(server -> {
+                    replica.start();
+                    replica.measure(node.telemetry());
+                    listening.complete();
+                });
+    }
+
+    /** Wires the stored reports. A process that cannot listen must not become the writer, so writing waits for that. */
+    private StoredReports store(
+            Node node,
+            Vertx vertx,
+            ReportingOptions options,
+            Database database,
+            FollowedOutputs.Source outputs,
+            Future<Void> listening) {
         ReportWriter writer = new ReportWriter(vertx, database, options.retention());
         ReportingReader reader = ReportingReader.of(outputs, writer, node.clock());
-        AccountSource accounts =
-                AccountSource.of(vertx, gateway.map(Gateway::origin).orElse(options.sessions()::gateway));
         onStop(writer::stop);
         closeOnStop(node, reader);
-        return listen(vertx, node.clock(), options.address(), options.sessions(), sessions -> {
-                    Reports reports = new Reports(database.pool(), options.calendar());
-                    Reconciliation reconciliation = new Reconciliation(vertx, outputs, reports);
-                    return new ReportingApi(vertx, reports, reconciliation, sessions, accounts, node.clock()).router();
-                })
-                .onSuccess(listening -> {
-                    writer.start(reader::restart);
-                    reader.start();
-                    measure(node.telemetry(), reader, writer, node.clock());
-                });
+        listening.onSuccess(bound -> {
+            writer.start(reader::restart);
+            reader.start();
+            measure(node.telemetry(), reader, writer, node.clock());
+        });
+        Reports reports = new Reports(database.pool(), options.calendar());
+        return new StoredReports(
+                reports,
+                new Reconciliation(vertx, outputs, reports),
+                AccountSource.of(vertx, gateway.map(Gateway::origin).orElse(options.sessions()::gateway)));
     }
 
     @Override

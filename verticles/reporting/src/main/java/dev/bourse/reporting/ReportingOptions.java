@@ -1,40 +1,50 @@
 package dev.bourse.reporting;
 
 import dev.bourse.database.DatabaseOptions;
+import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.SessionSource;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The options of the reporting group.
  *
  * @param address {@code reporting.host}, {@code reporting.port}: address of the REST server
  * @param sessions {@code sessions.gateway}, {@code -key}: the gateway whose users have access
- * @param database {@code database.url}, {@code -connections}: the database of the reports
+ * @param database {@code database.url}, {@code -connections}: the database of the stored reports, empty for the live
+ *     reports only
  * @param retention {@code reporting.retention}: age after which days are deleted
  * @param calendar {@code calendar}: the trading days, for settlement
+ * @param snapshots {@code reporting.snapshot-folder}, {@code -interval}, {@code -outputs}: those of the live reports
  */
 record ReportingOptions(
         HostPort address,
         SessionSource.Options sessions,
-        DatabaseOptions database,
+        Optional<DatabaseOptions> database,
         Duration retention,
-        TradingCalendar calendar) {
+        TradingCalendar calendar,
+        SnapshotOptions snapshots) {
     private static final int DEFAULT_PORT = 8_093;
     private static final Duration SEVEN_YEARS = Duration.ofDays(2_557);
     private static final Duration SHORTEST = Duration.ofDays(30);
     private static final Duration LONGEST = Duration.ofDays(36_500);
 
     /** Reads the options. Reports invalid values as faults of the settings. */
-    static ReportingOptions from(Settings settings) {
+    static ReportingOptions from(Settings settings, boolean stores) {
         return new ReportingOptions(
                 settings.listener("reporting.host", "reporting.port", DEFAULT_PORT),
                 SessionSource.Options.from(settings),
-                DatabaseOptions.from(settings),
+                stores ? Optional.of(DatabaseOptions.from(settings)) : Optional.empty(),
                 settings.duration("reporting.retention", SEVEN_YEARS, SHORTEST, LONGEST),
-                CalendarOptions.from(settings).calendar());
+                CalendarOptions.from(settings).calendar(),
+                SnapshotOptions.from(
+                        settings,
+                        "reporting",
+                        settings.path("reporting.snapshot-folder", Path.of("data", "reporting", "snapshots"))));
     }
 }

@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -91,14 +92,33 @@ class ReportsIT {
                         .setStatusCode(request.getParam("account", "1").equals("1") ? 200 : 403)
                         .end("{\"account\":1,\"detail\":\"The own account is 1\"}"))
                 .listen(0, "127.0.0.1"));
-        Settings settings =
-                Settings.of(Map.of("reporting.port", "0", "database.url", server.url(), "calendar", "us-equities"));
+        Settings settings = settings();
         GROUP.check(settings);
         assertThat(settings.faults()).isEmpty();
         TestNode.await(GROUP.deploy(NODE.node(), settings).mapEmpty());
         Eventually.equal(
                 MARKET.exchange.size(),
                 () -> get("trades", token(Role.AUDITOR)).json().getLong("sequence", 0L));
+        awaitLive(GROUP);
+    }
+
+    private static void awaitLive(ReportingGroup group) {
+        Eventually.equal(
+                MARKET.exchange.size(),
+                () -> get(group, "live/turnover", token(Role.AUDITOR)).json().getLong("sequence"));
+    }
+
+    private static Settings settings() {
+        String url = Objects.requireNonNull(server).url();
+        return Settings.of(Map.of(
+                "reporting.port",
+                "0",
+                "reporting.snapshot-interval",
+                "0s",
+                "database.url",
+                url,
+                "calendar",
+                "us-equities"));
     }
 
     @AfterAll
@@ -116,10 +136,14 @@ class ReportsIT {
     }
 
     private static Answer get(String report, String authorization) {
+        return get(GROUP, report, authorization);
+    }
+
+    private static Answer get(ReportingGroup group, String report, String authorization) {
         RequestOptions options = new RequestOptions()
                 .setMethod(HttpMethod.GET)
                 .setHost("127.0.0.1")
-                .setPort(GROUP.port())
+                .setPort(group.port())
                 .setURI(report.startsWith("/") ? report : "/v1/reports/" + report);
         if (!authorization.isEmpty()) {
             options.putHeader("Authorization", authorization);
@@ -157,16 +181,18 @@ class ReportsIT {
         }
         assertThat(Files.readString(page)).isEqualTo(current);
         assertThat(formats)
-                .containsExactlyInAnyOrderElementsOf(Stream.of(
-                                "trades",
-                                "orders",
-                                "tax",
-                                "settlement",
-                                "customers",
-                                "execution",
-                                "compliance",
-                                "reconciliation")
-                        .flatMap(report -> Stream.of(report + " csv", report + " json"))
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(
+                                Stream.of("live/accounts json", "live/turnover json"),
+                                Stream.of(
+                                                "trades",
+                                                "orders",
+                                                "tax",
+                                                "settlement",
+                                                "customers",
+                                                "execution",
+                                                "compliance",
+                                                "reconciliation")
+                                        .flatMap(report -> Stream.of(report + " csv", report + " json")))
                         .toList());
     }
 
@@ -250,6 +276,23 @@ class ReportsIT {
     private static Stream<String> columns(String report, String... names) {
         return get(report, token(Role.AUDITOR)).rows().stream()
                 .map(row -> Stream.of(names).map(((JsonObject) row)::getString).collect(Collectors.joining(" ")));
+    }
+
+    @Test
+    @DisplayName("a process that waits to replace the writer has the same live and stored reports")
+    void standby() {
+        ReportingGroup standby = new ReportingGroup(
+                settings -> MARKET.exchange, Optional.of(new ReportingGroup.Gateway(SESSIONS, Optional::empty)));
+        TestNode.await(standby.deploy(NODE.node(), settings()));
+        try {
+            awaitLive(standby);
+            for (String report : List.of("live/accounts", "live/turnover?period=all", "trades")) {
+                assertThat(get(standby, report, token(Role.AUDITOR)).json())
+                        .isEqualTo(get(report, token(Role.AUDITOR)).json());
+            }
+        } finally {
+            TestNode.await(standby.stop());
+        }
     }
 
     @Test

@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param address {@code web.host}, {@code web.port}: address to listen on
  * @param allowedHosts {@code web.allowed-hosts}: host names without ports that requests may use, {@code *} for any.
  *     Otherwise a foreign page could reach a server on loopback by a host name of its own
- * @param upstreams {@code web.gateway}, {@code web.marketdata}, {@code web.analytics}, {@code web.history}: addresses
+ * @param upstreams {@code web.gateway}, {@code web.marketdata}, {@code web.reporting}, {@code web.history}: addresses
  *     of the groups to which API calls are forwarded, such as {@code http://127.0.0.1:8090}
  * @param proxies {@code http.trusted-proxies}: proxies whose {@code X-Forwarded-For} header counts
  * @param sockets {@code web.max-sockets}, {@code web.max-connections-of-address}, {@code web.max-messages},

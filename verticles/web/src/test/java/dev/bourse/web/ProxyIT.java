@@ -65,7 +65,7 @@ class ProxyIT {
         await(ALONE.deploy(
                 CLUSTER.node(),
                 Settings.of(Map.of(
-                        "web.port", "0", "web.analytics", group("analytics"), "http.trusted-proxies", "192.0.2.1"))));
+                        "web.port", "0", "web.reporting", group("reporting"), "http.trusted-proxies", "192.0.2.1"))));
     }
 
     @AfterAll
@@ -125,7 +125,7 @@ class ProxyIT {
     @DisplayName("A client that is not a trusted proxy cannot claim another address")
     void claims() throws Exception {
         Map<String, String> sent = Map.of("X-Forwarded-For", "203.0.113.7");
-        Answer answer = call(ALONE, HttpMethod.GET, "/v1/analytics/accounts", sent, "");
+        Answer answer = call(ALONE, HttpMethod.GET, "/v1/reports/live/accounts", sent, "");
         assertThat(answer.body().getJsonObject("headers").getMap()).containsEntry("x-forwarded-for", "127.0.0.1");
     }
 
@@ -135,10 +135,10 @@ class ProxyIT {
         Answer absent = call(ALONE, HttpMethod.GET, "/v1/marketdata/trades", Map.of(), "");
         assertThat(absent.status()).isEqualTo(503);
         assertThat(absent.body().getString("code")).isEqualTo("not-configured");
-        Answer down = call(WEB, HttpMethod.GET, "/v1/analytics/accounts", Map.of(), "");
+        Answer down = call(WEB, HttpMethod.GET, "/v1/reports/live/accounts", Map.of(), "");
         assertThat(down.status()).isEqualTo(503);
         assertThat(down.body().getString("code")).isEqualTo("unavailable");
-        assertThatThrownBy(() -> connect("/v1/analytics/stream"))
+        assertThatThrownBy(() -> connect("/v1/reports/stream"))
                 .isInstanceOfSatisfying(
                         UpgradeRejectedException.class,
                         refused -> assertThat(refused.getStatus()).isEqualTo(503));
@@ -208,7 +208,7 @@ class ProxyIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"web.gateway, http://gateway/v1", "web.marketdata, marketdata:8091", "web.analytics, ftp://analytics"})
+    @CsvSource({"web.gateway, http://gateway/v1", "web.marketdata, marketdata:8091", "web.reporting, ftp://reporting"})
     @DisplayName("An invalid address of a group is a fault of the settings")
     void faults(String setting, String wrong) {
         Settings settings = Settings.of(Map.of(setting, wrong));

@@ -43,7 +43,6 @@ public final class SettingSources {
             "exchange",
             "gateway",
             "marketdata",
-            "analytics",
             "reporting",
             "history",
             "fix",

@@ -33,7 +33,6 @@ public record ManagementOptions(HostPort address, Optional<String> token) {
             case "exchange" -> 9085;
             case "gateway" -> 9086;
             case "marketdata" -> 9087;
-            case "analytics" -> 9088;
             case "reporting" -> 9089;
             case "history" -> 9091;
             case "fix" -> 9092;

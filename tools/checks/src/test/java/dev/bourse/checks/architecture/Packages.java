@@ -62,8 +62,6 @@ final class Packages {
             "classification.registry",
             "classification.serving",
             "classification.onnx",
-            "reporting.live",
-            "reporting.live.rest",
             "history",
             // DuckDB and files, on worker threads.
             "history.query",

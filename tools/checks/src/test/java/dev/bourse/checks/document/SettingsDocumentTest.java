@@ -13,7 +13,6 @@ import dev.bourse.platform.config.Setting;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.launch.Group;
 import dev.bourse.reporting.ReportingGroup;
-import dev.bourse.reporting.live.AnalyticsGroup;
 import dev.bourse.standalone.servers.ServersGroup;
 import dev.bourse.standalone.trading.TradingGroup;
 import dev.bourse.state.StateGroup;
@@ -79,7 +78,6 @@ class SettingsDocumentTest {
                 new MarketDataGroup((settings, options) -> {
                     throw new IllegalStateException("this test starts no groups");
                 }),
-                new AnalyticsGroup(),
                 new HistoryGroup(),
                 new ReportingGroup(),
                 new FixGroup());

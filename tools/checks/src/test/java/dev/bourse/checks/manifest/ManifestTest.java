@@ -66,9 +66,7 @@ class ManifestTest {
         List<Map<String, Object>> documents = rendered(overlay);
         Map<String, Integer> replicas = Workloads.replicas(documents);
         // Lite members store no data and do not count. The exchange and its gateway are not members.
-        replicas.keySet()
-                .removeAll(List.of(
-                        "web", "marketdata", "analytics", "history", "reporting", "exchange", "gateway", "fix"));
+        replicas.keySet().removeAll(List.of("web", "marketdata", "history", "reporting", "exchange", "gateway", "fix"));
         int members = replicas.values().stream().mapToInt(Integer::intValue).sum();
         assertThat(Integer.parseInt(setting(documents, "BOURSE_CLUSTER_MINIMUM")))
                 .isBetween((members + 1) / 2, members - replicas.size());
@@ -233,7 +231,6 @@ class ManifestTest {
                 Map.entry("classification", replicas),
                 Map.entry("web", replicas),
                 Map.entry("marketdata", replicas),
-                Map.entry("analytics", replicas),
                 Map.entry("history", 1),
                 Map.entry("reporting", replicas),
                 Map.entry("exchange", 3),

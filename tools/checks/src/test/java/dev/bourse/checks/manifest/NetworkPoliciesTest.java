@@ -22,12 +22,8 @@ class NetworkPoliciesTest {
                     "answers and outputs",
                     "UDP",
                     40_000,
-                    "exchange fix gateway marketdata analytics history reporting data state web"),
-            new Port(
-                    "grid",
-                    "TCP",
-                    5_701,
-                    "data state classification web marketdata analytics history exchange gateway"),
+                    "exchange fix gateway marketdata history reporting data state web"),
+            new Port("grid", "TCP", 5_701, "data state classification web marketdata history exchange gateway"),
             new Port("event bus", "TCP", 40_000, "data state classification web marketdata exchange fix gateway"),
             new Port("metrics and changes", "TCP", 9_080, "data web exchange gateway marketdata"),
             new Port("PostgreSQL", "TCP", 5_432, SERVERS),
@@ -37,50 +33,46 @@ class NetworkPoliciesTest {
             new Port("http", "TCP", 8_080, "web"),
             new Port("http", "TCP", 8_090, "gateway"),
             new Port("http", "TCP", 8_091, "marketdata"),
-            new Port("http", "TCP", 8_092, "analytics"),
             new Port("http", "TCP", 8_093, "reporting"),
             new Port("http", "TCP", 8_094, "history"));
 
     /** The allowed senders of each port. A port that is not listed is closed for all. */
     private static final String EXPECTED = """
         (servers) PostgreSQL: (anywhere) (monitoring) fix gateway reporting
-        (servers) Redis: (anywhere) (monitoring) analytics classification data exchange fix gateway \
+        (servers) Redis: (anywhere) (monitoring) classification data exchange fix gateway \
         history marketdata reporting state web
-        (servers) Sentinel: (anywhere) (monitoring) analytics classification data exchange fix gateway \
+        (servers) Sentinel: (anywhere) (monitoring) classification data exchange fix gateway \
         history marketdata reporting state web
-        analytics answers and outputs: exchange
-        analytics grid: analytics classification data history marketdata state web
-        analytics http: (anywhere) (monitoring) web
         data answers and outputs: exchange
-        data event bus: analytics classification data history marketdata state web
-        data grid: analytics classification data history marketdata state web
+        data event bus: classification data history marketdata state web
+        data grid: classification data history marketdata state web
         data metrics and changes: (monitoring)
-        exchange answers and outputs: analytics data exchange fix gateway history marketdata reporting
-        exchange commands and archives: analytics data exchange fix gateway history marketdata reporting
+        exchange answers and outputs: data exchange fix gateway history marketdata reporting
+        exchange commands and archives: data exchange fix gateway history marketdata reporting
         exchange metrics and changes: (monitoring)
         fix FIX: (anywhere) (monitoring)
         fix answers and outputs: exchange
         gateway answers and outputs: exchange
-        gateway http: (anywhere) (monitoring) analytics history marketdata reporting web
+        gateway http: (anywhere) (monitoring) history marketdata reporting web
         gateway metrics and changes: (monitoring)
         history answers and outputs: exchange
-        history grid: analytics classification data history marketdata state web
+        history grid: classification data history marketdata state web
         history http: (anywhere) (monitoring) web
         marketdata answers and outputs: exchange
-        marketdata event bus: analytics classification data history marketdata state web
-        marketdata grid: analytics classification data history marketdata state web
+        marketdata event bus: classification data history marketdata state web
+        marketdata grid: classification data history marketdata state web
         marketdata http: (anywhere) (monitoring) web
         marketdata metrics and changes: (monitoring)
         reporting answers and outputs: exchange
         reporting http: (anywhere) (monitoring) web
-        state event bus: analytics classification data history marketdata state web
-        state grid: analytics classification data history marketdata state web
-        web event bus: analytics classification data history marketdata state web
-        web grid: analytics classification data history marketdata state web
+        state event bus: classification data history marketdata state web
+        state grid: classification data history marketdata state web
+        web event bus: classification data history marketdata state web
+        web grid: classification data history marketdata state web
         web http: (anywhere) (monitoring) gateway
         web metrics and changes: (monitoring)
-        classification event bus: analytics classification data history marketdata state web
-        classification grid: analytics classification data history marketdata state web
+        classification event bus: classification data history marketdata state web
+        classification grid: classification data history marketdata state web
         """;
 
     private record Port(String name, String protocol, int port, String groups) {}

@@ -34,12 +34,7 @@ class SecretsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "base/web.yaml",
-                "components/marketdata/marketdata.yaml",
-                "components/marketdata/analytics.yaml",
-                "components/marketdata/history.yaml"
-            })
+            strings = {"base/web.yaml", "components/marketdata/marketdata.yaml", "components/marketdata/history.yaml"})
     void publicPodsHaveAtMostTheSecretsOfReaders(String file) throws IOException {
         assertThat(Files.readString(FOLDER.resolve(file)).replace(READER, "").replace(CONFIGURATION, ""))
                 .doesNotContain("secretKeyRef")

@@ -14,7 +14,6 @@ import dev.bourse.platform.config.SettingsReview;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.launch.Group;
 import dev.bourse.reporting.ReportingGroup;
-import dev.bourse.reporting.live.AnalyticsGroup;
 import dev.bourse.standalone.participants.ParticipantsGroup;
 import dev.bourse.standalone.trading.TradingGroup;
 import dev.bourse.state.StateGroup;
@@ -46,7 +45,6 @@ final class AllGroups {
                 new MarketDataGroup((options, published) -> {
                     throw new IllegalStateException("only the settings are read");
                 }),
-                new AnalyticsGroup(),
                 new HistoryGroup(),
                 new ReportingGroup(),
                 new FixGroup(),

@@ -152,14 +152,14 @@ record RestoreOptions(
     List<String> arguments(Path folder) {
         Map<String, String> all = new LinkedHashMap<>();
         all.putAll(ISOLATION);
-        for (String group : List.of("web", "management", "marketdata", "analytics")) {
+        for (String group : List.of("web", "management", "marketdata", "reporting")) {
             all.put(group + ".host", "127.0.0.1");
             all.put(group + ".port", group.equals("web") ? "8180" : "0");
         }
         all.put("cluster.partitions", "8");
         all.put("marketdata.folder", folder.resolve("marketdata").toString());
         all.put("marketdata.snapshot-interval", "0s");
-        all.put("analytics.snapshot-interval", "0s");
+        all.put("reporting.snapshot-interval", "0s");
         // The feed would otherwise skip old trades.
         all.put("data.exchange.history", "3650d");
         all.put("log.folder", "");

@@ -8,7 +8,7 @@ import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.launch.Group;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.time.Clock;
-import dev.bourse.reporting.live.AnalyticsGroup;
+import dev.bourse.reporting.ReportingGroup;
 import dev.bourse.web.WebGroup;
 import dev.bourse.web.proxy.Upstream;
 import dev.bourse.web.proxy.Upstreams;
@@ -28,7 +28,7 @@ final class RestoredGroup implements Group {
     private final Runnable atEnd;
     private final AuditorSession session = AuditorSession.open(Clock.SYSTEM);
     private final MarketDataGroup marketData;
-    private final AnalyticsGroup analytics;
+    private final ReportingGroup reporting;
     private final WebGroup page = new WebGroup(new RestoredUpstreams());
 
     private volatile Supplier<Future<?>> end = Future::succeededFuture;
@@ -42,7 +42,7 @@ final class RestoredGroup implements Group {
         this.restored = restored;
         this.atEnd = atEnd;
         marketData = MarketDataGroup.quiet((settings, options) -> restored.exchange(), session);
-        analytics = new AnalyticsGroup(settings -> restored.exchange(), Optional.of(session));
+        reporting = ReportingGroup.liveOnly(restored.exchange(), session);
     }
 
     /** Returns the web page, which also forwards the calls of the API. */
@@ -58,7 +58,7 @@ final class RestoredGroup implements Group {
     @Override
     public void check(Settings settings) {
         marketData.check(settings);
-        analytics.check(settings);
+        reporting.check(settings);
     }
 
     /** Completes when the services show the moment. */
@@ -68,7 +68,7 @@ final class RestoredGroup implements Group {
             measure(node, followed);
         }
         end = () -> node.vertx().executeBlocking(Executors.callable(atEnd));
-        return Future.all(marketData.deploy(node, settings), analytics.deploy(node, settings))
+        return Future.all(marketData.deploy(node, settings), reporting.deploy(node, settings))
                 .compose(deployed -> caughtUp(node));
     }
 
@@ -89,7 +89,7 @@ final class RestoredGroup implements Group {
         Promise<Void> done = Promise.promise();
         node.vertx().setPeriodic(CHECK_MILLIS, timer -> {
             Map<String, Health.Status> checks = node.telemetry().health().readiness();
-            if (List.of(marketData.name(), analytics.name()).stream()
+            if (List.of(marketData.name(), ReportingGroup.LIVE).stream()
                     .allMatch(
                             name -> checks.containsKey(name) && checks.get(name).up())) {
                 node.vertx().cancelTimer(timer);
@@ -102,12 +102,12 @@ final class RestoredGroup implements Group {
     @Override
     public Optional<String> announcement() {
         return Optional.of(restored.shown() + System.lineSeparator()
-                + "Access token for /v1/analytics and complete books: " + session.token());
+                + "Access token for /v1/reports/live and complete books: " + session.token());
     }
 
     @Override
     public Future<?> stop() {
-        return Future.join(marketData.stop(), analytics.stop()).eventually(() -> end.get());
+        return Future.join(marketData.stop(), reporting.stop()).eventually(() -> end.get());
     }
 
     private final class RestoredUpstreams implements Upstreams {
@@ -115,14 +115,14 @@ final class RestoredGroup implements Group {
         public Optional<Origin> origin(Upstream upstream) {
             return switch (upstream) {
                 case MARKETDATA -> marketData.origin();
-                case ANALYTICS -> analytics.origin();
-                case GATEWAY, HISTORY, REPORTING -> Optional.empty();
+                case REPORTING -> reporting.origin();
+                case GATEWAY, HISTORY -> Optional.empty();
             };
         }
 
         @Override
         public boolean has(Upstream upstream) {
-            return upstream == Upstream.MARKETDATA || upstream == Upstream.ANALYTICS;
+            return upstream == Upstream.MARKETDATA || upstream == Upstream.REPORTING;
         }
 
         @Override

@@ -23,7 +23,6 @@ final class TradingLayout {
     static final Set<String> SECTIONS = Set.of(
             "gateway",
             "marketdata",
-            "analytics",
             "reporting",
             "fix",
             "routing",
@@ -49,24 +48,15 @@ final class TradingLayout {
             "gateway",
             "marketdata.folder",
             "marketdata",
-            "analytics.snapshot-folder",
-            "analytics",
+            "reporting.snapshot-folder",
+            "reporting",
             "history.folder",
             "history",
             "services.snapshot-folder",
             "services");
 
-    private static final Map<Upstream, Integer> PORTS = Map.of(
-            Upstream.GATEWAY,
-            8090,
-            Upstream.MARKETDATA,
-            8091,
-            Upstream.ANALYTICS,
-            8092,
-            Upstream.REPORTING,
-            8093,
-            Upstream.HISTORY,
-            8094);
+    private static final Map<Upstream, Integer> PORTS =
+            Map.of(Upstream.GATEWAY, 8090, Upstream.MARKETDATA, 8091, Upstream.REPORTING, 8093, Upstream.HISTORY, 8094);
 
     private TradingLayout() {}
 

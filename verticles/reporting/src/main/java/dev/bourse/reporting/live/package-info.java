@@ -1,6 +1,6 @@
 /**
- * A replica of the exchange for queries over all accounts, which would be too expensive for the exchange itself.
- * Outputs and queries flow in, answers for operators and auditors flow out.
+ * A replica of the exchange's accounts in memory, for rankings that would be too expensive for the exchange itself. It
+ * needs no database. Outputs and queries flow in, rows of the live reports flow out.
  */
 @NullMarked
 package dev.bourse.reporting.live;

@@ -18,7 +18,6 @@ import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.launch.Group;
 import dev.bourse.reporting.ReportingGroup;
-import dev.bourse.reporting.live.AnalyticsGroup;
 import dev.bourse.standalone.participants.ParticipantsGroup;
 import dev.bourse.standalone.services.SimulatedServicesGroup;
 import dev.bourse.web.WebGroup;
@@ -53,7 +52,6 @@ public final class TradingGroup implements Group {
     private final ExchangeGroup exchange;
     private final GatewayGroup gateway = new GatewayGroup(this::connect);
     private final MarketDataGroup marketData = MarketDataGroup.quiet((settings, options) -> outputs(), gateway::ended);
-    private final AnalyticsGroup analytics = new AnalyticsGroup(settings -> outputs(), Optional.of(gateway::ended));
     private final HistoryGroup history = new HistoryGroup(settings -> outputs(), Optional.of(gateway::ended));
     private final ReportingGroup reporting = new ReportingGroup(
             settings -> outputs(),
@@ -81,15 +79,7 @@ public final class TradingGroup implements Group {
         this.ownNode = ownNode;
         exchange = new ExchangeGroup(onEnd);
         stages = List.of(
-                exchange,
-                gateway,
-                marketData,
-                analytics,
-                reporting,
-                services,
-                participants,
-                history,
-                new FixGroup(gateway));
+                exchange, gateway, marketData, reporting, services, participants, history, new FixGroup(gateway));
     }
 
     /** Runs the same services for the nodes in the settings, which are other processes. */
@@ -188,7 +178,6 @@ public final class TradingGroup implements Group {
             return switch (upstream) {
                 case GATEWAY -> gateway.endpoint().flatMap(GatewayEndpoint::origin);
                 case MARKETDATA -> marketData.origin();
-                case ANALYTICS -> analytics.origin();
                 case REPORTING -> reporting.origin();
                 case HISTORY -> history.origin();
             };

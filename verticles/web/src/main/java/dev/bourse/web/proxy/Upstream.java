@@ -9,11 +9,9 @@ import java.util.Locale;
 public enum Upstream {
     /** Order books, trades and candles of the exchange. */
     MARKETDATA("/v1/marketdata", "web.marketdata"),
-    /** Risk and turnover, for operators and auditors. */
-    ANALYTICS("/v1/analytics", "web.analytics"),
     /** Queries of past days. */
     HISTORY("/v1/history", "web.history"),
-    /** Trade history, tax, compliance, settlement and reconciliation. */
+    /** Trade history, tax, compliance and other stored reports, and the live ones of risk and turnover. */
     REPORTING("/v1/reports", "web.reporting"),
     /** Users, accounts and orders, and all calls without a more specific prefix. */
     GATEWAY("/v1", "web.gateway");

@@ -12,7 +12,7 @@ public enum ProcessRole {
     NODE,
     /** A gateway. It sends commands of all kinds, and lists and replays recordings. */
     GATEWAY,
-    /** Any other reader, for example market data or analytics. It lists and replays recordings. */
+    /** Any other reader, for example market data or reporting. It lists and replays recordings. */
     READER;
 
     /** Returns the name of the file that holds the secret. */

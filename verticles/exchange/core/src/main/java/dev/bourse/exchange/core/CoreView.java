@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A read-only view of the state of a core between two commands, for tools, tests and analytics. Use it on the core's
- * thread, and do not change the books that it returns.
+ * A read-only view of the state of a core between two commands, for tools and tests. Use it on the core's thread, and
+ * do not change the books that it returns.
  */
 public final class CoreView {
     private final CoreState state;

@@ -1,4 +1,4 @@
-package dev.bourse.reporting.live.replica;
+package dev.bourse.reporting.live;
 
 /** The fields of an open order that its risk depends on. */
 final class OpenOrder {

@@ -1,4 +1,4 @@
-package dev.bourse.reporting.live.replica;
+package dev.bourse.reporting.live;
 
 import dev.bourse.exchange.protocol.AllocatedDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;

@@ -1,4 +1,4 @@
-package dev.bourse.reporting.live.replica;
+package dev.bourse.reporting.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;

@@ -1,4 +1,4 @@
-package dev.bourse.reporting.live.replica;
+package dev.bourse.reporting.live;
 
 /**
  * An asset of the exchange.

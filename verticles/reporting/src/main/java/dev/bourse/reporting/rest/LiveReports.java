@@ -1,73 +1,43 @@
-package dev.bourse.reporting.live.rest;
+package dev.bourse.reporting.rest;
 
 import dev.bourse.exchange.follow.ModelHost;
-import dev.bourse.platform.access.Role;
-import dev.bourse.platform.access.SessionReader;
 import dev.bourse.platform.http.ApiRequest;
-import dev.bourse.platform.http.BearerTokens;
-import dev.bourse.platform.http.Contract;
-import dev.bourse.platform.http.ContractRouter;
 import dev.bourse.platform.http.Operations;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
-import dev.bourse.platform.time.Clock;
-import dev.bourse.reporting.live.replica.Replica;
-import dev.bourse.reporting.live.replica.ReplicaAsset;
+import dev.bourse.reporting.live.Replica;
+import dev.bourse.reporting.live.ReplicaAsset;
+import dev.bourse.reporting.live.RiskRow;
+import dev.bourse.reporting.live.TurnoverRow;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Router;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/**
- * Serves {@code /v1/analytics} by the OpenAPI contract, to operators and auditors with an access token of the gateway.
- * Runs on one event loop.
- */
-public final class AnalyticsApi {
-    /** The group whose calls of the contract are answered here. */
-    public static final String GROUP = "analytics";
-
+/** Answers {@code /v1/reports/live} from the replica in this process. Amounts are decimal strings. */
+public final class LiveReports {
     private final Vertx vertx;
     private final ModelHost<Replica> replica;
-    private final SessionReader sessions;
-    private final Clock clock;
 
-    public AnalyticsApi(Vertx vertx, ModelHost<Replica> replica, SessionReader sessions, Clock clock) {
+    public LiveReports(Vertx vertx, ModelHost<Replica> replica) {
         this.vertx = vertx;
         this.replica = replica;
-        this.sessions = sessions;
-        this.clock = clock;
     }
 
-    /** Creates the router of all operations. Fails if the contract cannot be read. */
-    public Future<Router> router() {
-        return Contract.read(vertx, GROUP).map(contract -> {
-            Operations operations = new Operations(contract)
-                    .put("accountsByRisk", answering(AnalyticsApi::accountsByRisk))
-                    .put("turnover", answering(AnalyticsApi::turnover));
-            return ContractRouter.create(vertx, contract, (operation, context) -> {
-                authorise(context.request());
-                return operations.answer(operation, context);
-            });
-        });
-    }
-
-    private void authorise(HttpServerRequest request) {
-        Role role = BearerTokens.require(sessions, request.getHeader(HttpHeaders.AUTHORIZATION), clock.millis())
-                .role();
-        if (role != Role.OPERATOR && role != Role.AUDITOR) {
-            throw Problem.of(
-                    ErrorCode.NOT_ALLOWED,
-                    "The role " + role.word() + " may not make this call, allowed are operator and auditor");
-        }
+    /** The handlers by their operation in the contract. They do not check the caller's role. */
+    Map<String, Operations.Handler> handlers() {
+        return Map.of(
+                "accountsByRisk", answering(LiveReports::accountsByRisk),
+                "turnover", answering(LiveReports::turnover));
     }
 
     private Operations.Handler answering(BiFunction<Replica, ApiRequest, JsonObject> query) {
@@ -103,17 +73,38 @@ public final class AnalyticsApi {
                 .or(() -> replica.quotes().stream().findFirst())
                 .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ASSET, "No instrument is listed yet"));
         JsonArray rows = new JsonArray();
-        replica.topByRisk(asset, request.number("limit", 20))
-                .forEach(row -> rows.add(AnalyticsDocuments.risk(row, asset)));
+        replica.topByRisk(asset, request.number("limit", 20)).forEach(row -> rows.add(document(row, asset)));
         return new JsonObject().put("asset", asset.symbol()).put("accounts", rows);
     }
 
     private static JsonObject turnover(Replica replica, ApiRequest request) {
         boolean day = request.text("period").orElse("day").equals("day");
         JsonArray rows = new JsonArray();
-        replica.turnover(day).stream()
-                .limit(request.number("limit", 100))
-                .forEach(row -> rows.add(AnalyticsDocuments.turnover(row)));
+        replica.turnover(day).stream().limit(request.number("limit", 100)).forEach(row -> rows.add(document(row)));
         return new JsonObject().put("period", day ? "day" : "all").put("instruments", rows);
+    }
+
+    private static JsonObject document(RiskRow row, ReplicaAsset quote) {
+        return new JsonObject()
+                .put("account", String.valueOf(row.account()))
+                .put("risk", amount(row.risk(), quote))
+                .put("exposure", amount(row.exposure(), quote))
+                .put("holdings", amount(row.holdings(), quote))
+                .put("openBuys", amount(row.openBuys(), quote))
+                .put("cash", amount(row.cash(), quote))
+                .put("openOrders", row.openOrders());
+    }
+
+    private static JsonObject document(TurnoverRow row) {
+        return new JsonObject()
+                .put("symbol", row.symbol())
+                .put("asset", row.quote().symbol())
+                .put("turnover", amount(row.turnover(), row.quote()))
+                .put("volume", amount(row.volume(), row.base()))
+                .put("trades", row.trades());
+    }
+
+    private static String amount(BigInteger units, ReplicaAsset asset) {
+        return new BigDecimal(units, asset.decimals()).toPlainString();
     }
 }

@@ -1,4 +1,4 @@
-package dev.bourse.reporting.live;
+package dev.bourse.reporting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,12 +10,11 @@ import dev.bourse.platform.access.Role;
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
-import dev.bourse.platform.http.Contract;
-import dev.bourse.platform.http.ContractCalls;
 import dev.bourse.platform.http.OpenApiLibrary;
 import dev.bourse.platform.http.TestSessions;
+import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.time.Clock;
-import dev.bourse.reporting.live.rest.AnalyticsApi;
+import dev.bourse.reporting.rest.ReportingApi;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -28,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -40,14 +38,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("Analytics by REST, for operators and auditors")
-class AnalyticsIT {
+@DisplayName("Live reports by REST, from a process that cannot reach PostgreSQL")
+class LiveReportsIT {
     private static final TestSessions SESSIONS = new TestSessions(Clock.SYSTEM);
     private static final List<byte[]> OUTPUTS = new ArrayList<>();
     private static final AtomicInteger FAILURES = new AtomicInteger(2);
     private static final Vertx CLIENT = Vertx.vertx();
     private static final HttpClientAgent HTTP = CLIENT.createHttpClient();
-    private static final AnalyticsGroup GROUP = new AnalyticsGroup(settings -> Recorded::new, Optional.of(SESSIONS));
+    private static final ReportingGroup GROUP = new ReportingGroup(
+            settings -> Recorded::new, Optional.of(new ReportingGroup.Gateway(SESSIONS, Optional::empty)));
     private static final TestNode NODE = TestNode.alone();
 
     @TempDir
@@ -108,13 +107,21 @@ class AnalyticsIT {
                 OUTPUTS.add(copy);
             });
         }
-        Settings settings = Settings.of(Map.of("analytics.port", "0", "analytics.snapshot-folder", folder.toString()));
+        Settings settings = Settings.of(Map.of(
+                "reporting.port",
+                "0",
+                "reporting.snapshot-folder",
+                folder.toString(),
+                "database.url",
+                "postgresql://nobody:secret@127.0.0.1:1/away"));
         GROUP.check(settings);
         assertThat(settings.faults()).isEmpty();
         TestNode.await(GROUP.deploy(NODE.node(), settings).mapEmpty());
         Eventually.equal(
                 (long) OUTPUTS.size(),
-                () -> get("/v1/analytics/turnover", token(Role.AUDITOR)).json().getLong("sequence"));
+                () -> get("/v1/reports/live/turnover", token(Role.AUDITOR))
+                        .json()
+                        .getLong("sequence"));
     }
 
     @AfterAll
@@ -129,10 +136,14 @@ class AnalyticsIT {
     }
 
     private static Answer get(String path, String authorization) {
+        return get(GROUP, path, authorization);
+    }
+
+    private static Answer get(ReportingGroup group, String path, String authorization) {
         RequestOptions options = new RequestOptions()
                 .setMethod(HttpMethod.GET)
                 .setHost("127.0.0.1")
-                .setPort(GROUP.port())
+                .setPort(group.port())
                 .setURI(path);
         if (!authorization.isEmpty()) {
             options.putHeader("Authorization", authorization);
@@ -150,20 +161,21 @@ class AnalyticsIT {
 
     private static JsonObject valid(String operation, Answer answer) {
         assertThat(answer.status).as(answer.body.toString()).isEqualTo(200);
-        TestNode.await(OpenApiLibrary.check(CLIENT, AnalyticsApi.GROUP, operation, answer.body));
+        TestNode.await(OpenApiLibrary.check(CLIENT, ReportingApi.GROUP, operation, answer.body));
         return answer.json();
     }
 
     @Test
     @DisplayName("the top 20 accounts by risk and the turnover by instrument are valid by the contract")
     void answers() {
-        JsonObject top = valid("accountsByRisk", get("/v1/analytics/accounts", token(Role.OPERATOR)));
+        JsonObject top = valid("accountsByRisk", get("/v1/reports/live/accounts", token(Role.OPERATOR)));
         assertThat(top.getString("asset")).isEqualTo("USD");
         assertThat(top.getJsonArray("accounts")).hasSize(20);
         assertThat(top.getJsonArray("accounts").stream()
                         .map(row -> Double.parseDouble(((JsonObject) row).getString("risk"))))
                 .isSortedAccordingTo((one, other) -> Double.compare(other, one));
-        JsonObject turnover = valid("turnover", get("/v1/analytics/turnover?period=all&limit=2", token(Role.AUDITOR)));
+        JsonObject turnover =
+                valid("turnover", get("/v1/reports/live/turnover?period=all&limit=2", token(Role.AUDITOR)));
         assertThat(turnover.getJsonArray("instruments")).hasSize(2);
         assertThat(turnover.getJsonArray("instruments").getJsonObject(0).getString("symbol"))
                 .matches("S[123]/USD");
@@ -184,7 +196,7 @@ class AnalyticsIT {
     })
     @DisplayName("requests without access and invalid requests get a problem document")
     void problems(String call, @Nullable String role, int status, String code) {
-        Answer answer = get("/v1/analytics/" + call, role == null ? "" : token(Role.valueOf(role)));
+        Answer answer = get("/v1/reports/live/" + call, role == null ? "" : token(Role.valueOf(role)));
 
         assertThat(answer.type).isEqualTo("application/problem+json");
         assertThat(answer.status).isEqualTo(status);
@@ -192,34 +204,41 @@ class AnalyticsIT {
     }
 
     @Test
-    @DisplayName("each call of the contract is allowed only for the roles that it names")
-    void eachRoleAgainstEachCall() {
-        Map<String, Integer> answered = new TreeMap<>();
-        Map<String, Integer> expected = new TreeMap<>();
-        for (ContractCalls.Made made : calls()) {
-            for (Role role : Role.values()) {
-                String authorization = role == Role.PUBLIC ? "" : token(role);
-                int denied = role == Role.PUBLIC ? 401 : 403;
-                answered.put(made + " " + role, get(made.target(), authorization).status);
-                expected.put(made + " " + role, made.roles().contains(role.word()) ? 200 : denied);
-            }
-        }
-        assertThat(answered).isEqualTo(expected).hasSizeGreaterThan(4);
+    @DisplayName("the process is ready, although its stored reports are not available")
+    void withoutTheDatabase() {
+        Eventually.equal(
+                true,
+                () -> NODE.telemetry().health().readiness().values().stream().allMatch(Health.Status::up));
+
+        assertThat(NODE.telemetry().health().readiness()).containsKeys("reporting", ReportingGroup.LIVE);
+        assertThat(get("/v1/reports/trades", token(Role.AUDITOR)).json().getString("code"))
+                .isEqualTo("unavailable");
     }
 
     @Test
-    @DisplayName("no call of the contract ignores unknown or empty parameters")
-    void unknownAndEmptyParameters() throws Exception {
-        JsonObject document =
-                TestNode.await(Contract.read(CLIENT, AnalyticsApi.GROUP)).document();
-        assertThat(ContractCalls.unexpectedErrors(
-                        document, target -> get(target, token(Role.AUDITOR)).json()))
-                .isEmpty();
-    }
-
-    private static List<ContractCalls.Made> calls() {
-        return TestNode.await(
-                Contract.read(CLIENT, AnalyticsApi.GROUP).map(contract -> ContractCalls.all(contract.document())));
+    @DisplayName("a restored exchange needs no database.url, and says that it has the live reports only")
+    void liveOnly() {
+        ReportingGroup restored = ReportingGroup.liveOnly(Recorded::new, SESSIONS);
+        Settings settings = Settings.of(Map.of("reporting.port", "0", "reporting.snapshot-interval", "0s"));
+        restored.check(settings);
+        assertThat(settings.faults()).isEmpty();
+        TestNode.await(restored.deploy(NODE.node(), settings));
+        try {
+            String auditor = token(Role.AUDITOR);
+            Eventually.equal(
+                    (long) OUTPUTS.size(),
+                    () -> get(restored, "/v1/reports/live/turnover", auditor)
+                            .json()
+                            .getLong("sequence"));
+            assertThat(get(restored, "/v1/reports/trades", auditor).json().getString("code"))
+                    .isEqualTo("not-configured");
+            Eventually.equal(
+                    true,
+                    () -> NODE.telemetry().health().readiness().values().stream()
+                            .allMatch(Health.Status::up));
+        } finally {
+            TestNode.await(restored.stop());
+        }
     }
 
     @Test
@@ -233,9 +252,9 @@ class AnalyticsIT {
                 good.replace("Bearer", "Basic"),
                 "Bearer " + good.split("\\.")[1],
                 "Bearer ");
-        assertThat(get("/v1/analytics/accounts", good).status).isEqualTo(200);
+        assertThat(get("/v1/reports/live/accounts", good).status).isEqualTo(200);
         for (String token : bad) {
-            assertThat(get("/v1/analytics/accounts", token).status).as(token).isEqualTo(401);
+            assertThat(get("/v1/reports/live/accounts", token).status).as(token).isEqualTo(401);
         }
     }
 
@@ -243,11 +262,12 @@ class AnalyticsIT {
     @DisplayName("the token of a session that ended at the gateway is rejected")
     void endedSession() {
         String token = "Bearer " + SESSIONS.token(Role.OPERATOR, "ends");
-        assertThat(get("/v1/analytics/accounts", token).status).isEqualTo(200);
+        assertThat(get("/v1/reports/live/accounts", token).status).isEqualTo(200);
 
         SESSIONS.end("ends");
 
-        Eventually.equal(401, () -> get("/v1/analytics/accounts", token).status);
-        assertThat(get("/v1/analytics/accounts", token(Role.OPERATOR)).status).isEqualTo(200);
+        Eventually.equal(401, () -> get("/v1/reports/live/accounts", token).status);
+        assertThat(get("/v1/reports/live/accounts", token(Role.OPERATOR)).status)
+                .isEqualTo(200);
     }
 }

@@ -1,4 +1,4 @@
-package dev.bourse.reporting.live.replica;
+package dev.bourse.reporting.live;
 
 import dev.bourse.exchange.snapshot.StateReader;
 import dev.bourse.exchange.snapshot.StateWriter;

@@ -1,0 +1,189 @@
+package dev.bourse.reporting.rest;
+
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.ApiRequest;
+import dev.bourse.platform.http.Operations;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.reporting.query.Filter;
+import dev.bourse.reporting.query.Reconciliation;
+import dev.bourse.reporting.query.Reports;
+import dev.bourse.reporting.query.Table;
+import dev.bourse.reporting.query.TaxReport;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * Answers the reports that PostgreSQL stores. Traders see the accounts that the gateway allows them, operators and
+ * auditors see all. Runs on one event loop.
+ */
+public final class StoredReports {
+    private static final int PAGE = 100;
+    private static final int MAX_ROWS = 10_000;
+    private static final long DAY_MICROS = Duration.ofDays(1).toNanos() / 1_000;
+
+    private final Reports reports;
+    private final Reconciliation reconciliation;
+    private final AccountSource accounts;
+
+    public StoredReports(Reports reports, Reconciliation reconciliation, AccountSource accounts) {
+        this.reports = reports;
+        this.reconciliation = reconciliation;
+        this.accounts = accounts;
+    }
+
+    /** Answers a request for an account or a firm that the caller may read, or for all accounts. */
+    @FunctionalInterface
+    private interface Report {
+        Future<Reply> answer(ApiRequest request, OptionalInt account);
+    }
+
+    /** Adds the handlers of the stored reports. */
+    void addTo(Operations operations, ReportingApi api) {
+        operations
+                .put("tradeHistory", forAll(api, this::trades))
+                .put("orderHistory", forAll(api, this::orders))
+                .put("customerReport", forAll(api, this::customers))
+                .put("taxReport", forAll(api, this::tax))
+                .put("settlementReport", forAll(api, this::settlement))
+                .put("bestExecutionReport", forAll(api, this::bestExecution))
+                .put("complianceReport", forStaff(api, this::compliance))
+                .put("reconciliationReport", forStaff(api, this::reconcile));
+    }
+
+    /** Only a problem is an answer. All other failures come from the database. */
+    private static Future<Reply> unavailable(Throwable failure) {
+        return Future.failedFuture(
+                failure instanceof Problem
+                        ? failure
+                        : Problem.of(ErrorCode.UNAVAILABLE, "The reports are not available: " + failure.getMessage())
+                                .retryAfter(1));
+    }
+
+    private static Operations.Handler forStaff(ReportingApi api, Report report) {
+        return api.forStaff(
+                request -> report.answer(request, OptionalInt.empty()).recover(StoredReports::unavailable));
+    }
+
+    private Operations.Handler forAll(ReportingApi api, Report report) {
+        return request -> {
+            OptionalInt wanted =
+                    request.text("account").stream().mapToInt(Integer::parseInt).findFirst();
+            Future<OptionalInt> allowed = api.role(request.authorization()) == Role.TRADER
+                    ? accounts.account(String.valueOf(request.authorization()), wanted)
+                            .map(OptionalInt::of)
+                    : Future.succeededFuture(wanted);
+            return allowed.compose(account -> report.answer(request, account)).recover(StoredReports::unavailable);
+        };
+    }
+
+    private Future<Reply> trades(ApiRequest request, OptionalInt account) {
+        return filter(request, account, 0, PAGE)
+                .compose(filter -> reports.trades(filter).compose(table -> page(request, table, filter, "sequence")));
+    }
+
+    private Future<Reply> orders(ApiRequest request, OptionalInt account) {
+        return filter(request, account, 0, PAGE)
+                .compose(filter -> reports.orders(filter).compose(table -> page(request, table, filter, "orderId")));
+    }
+
+    private Future<Reply> bestExecution(ApiRequest request, OptionalInt account) {
+        return filter(request, account, 0, PAGE)
+                .compose(filter ->
+                        reports.bestExecution(filter).compose(table -> page(request, table, filter, "orderId")));
+    }
+
+    private Future<Reply> customers(ApiRequest request, OptionalInt account) {
+        return filter(request, account, 0, MAX_ROWS)
+                .compose(reports::customers)
+                .compose(table -> reply(request, table, new JsonObject()));
+    }
+
+    private Future<Reply> tax(ApiRequest request, OptionalInt account) {
+        int number = account.orElseThrow(
+                () -> Problem.of(ErrorCode.MISSING_PARAMETER, "taxReport needs the parameter account")
+                        .field("account"));
+        return reports.requireAccount(number)
+                .compose(single -> filter(request, account, 0, MAX_ROWS))
+                .compose(filter -> new TaxReport(reports).of(number, filter))
+                .compose(table -> reply(request, table, new JsonObject()));
+    }
+
+    private Future<Reply> compliance(ApiRequest request, OptionalInt account) {
+        return reports.position()
+                .compose(position -> filter(request, account, Math.max(0, position.time() - DAY_MICROS), PAGE))
+                .compose(filter -> reports.compliance(request.text("check").orElse("all"), filter))
+                .compose(table -> reply(request, table, new JsonObject()));
+    }
+
+    private Future<Reply> settlement(ApiRequest request, OptionalInt account) {
+        LocalDate date;
+        try {
+            date = LocalDate.parse(request.required("date"));
+        } catch (DateTimeException noDate) {
+            throw Problem.of(ErrorCode.INVALID_PARAMETER, "The date does not exist")
+                    .field("date")
+                    .allowed("a date such as 2026-03-02");
+        }
+        return reports.settlement(date, account).compose(table -> reply(request, table, new JsonObject()));
+    }
+
+    private Future<Reply> reconcile(ApiRequest request, OptionalInt account) {
+        boolean all = request.text("all").orElse("false").equals("true");
+        return reconciliation
+                .compare(all, MAX_ROWS)
+                .compose(result -> reply(
+                        request,
+                        result.table(),
+                        new JsonObject().put("compared", result.compared()).put("after", result.output())));
+    }
+
+    /**
+     * Reads the filters of a request.
+     *
+     * @param start the start if the request has none
+     * @param limit the maximum number of rows if the request has none
+     */
+    private Future<Filter> filter(ApiRequest request, OptionalInt account, long start, int limit) {
+        Optional<Filter.Key> before = request.text("before").map(Filter.Key::parse);
+        Future<OptionalInt> instrument = request.text("symbol")
+                .map(symbol -> reports.instrument(symbol).map(OptionalInt::of))
+                .orElse(Future.succeededFuture(OptionalInt.empty()));
+        return instrument.map(known -> new Filter(
+                account,
+                known,
+                request.whole("startTime", start),
+                Math.min(request.whole("endTime", Filter.NO_END), Filter.NO_END),
+                before,
+                request.number("limit", limit)));
+    }
+
+    /** Adds the key of the next page, if the page is full. */
+    private Future<Reply> page(ApiRequest request, Table table, Filter filter, String number) {
+        JsonObject more = new JsonObject();
+        if (table.rows().size() == filter.limit()) {
+            JsonObject last = table.rows().getLast();
+            more.put("next", last.getLong("time") + "." + last.getValue(number));
+        }
+        return reply(request, table, more);
+    }
+
+    private Future<Reply> reply(ApiRequest request, Table table, JsonObject more) {
+        if (request.text("format").orElse("json").equals("csv")) {
+            return Future.succeededFuture(Reply.csv(table.csv()));
+        }
+        return reports.position()
+                .map(position -> Reply.ok(new JsonObject()
+                        .put("rows", new JsonArray(table.rows()))
+                        .mergeIn(more)
+                        .put("sequence", position.output())
+                        .put("time", position.time())));
+    }
+}
