@@ -15,6 +15,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-market</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.agrona</groupId>
       <artifactId>agrona</artifactId>
     </dependency>

@@ -55,7 +55,7 @@ final class CoreRestartBench {
             start = System.nanoTime();
             try (OutputStream out = Files.newOutputStream(file)) {
                 SnapshotWriter writer = new SnapshotWriter((block, length) -> write(out, block, length));
-                original.save(writer);
+                original.transfer(writer);
                 writer.finish();
             }
             double saved = seconds(start);
@@ -63,7 +63,7 @@ final class CoreRestartBench {
             ExchangeCore restored = new ExchangeCore(resting);
             try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
                 SnapshotReader reader = new SnapshotReader((into, length) -> read(in, into, length));
-                restored.load(reader);
+                restored.transfer(reader);
                 reader.finish();
             }
             double loaded = seconds(start);

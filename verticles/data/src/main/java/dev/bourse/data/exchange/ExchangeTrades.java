@@ -10,8 +10,6 @@ import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
 import dev.bourse.exchange.protocol.Side;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.ExchangeInstrument;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
@@ -21,6 +19,7 @@ import dev.bourse.exchange.state.OutputListener;
 import dev.bourse.market.instrument.ExchangeListing;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,14 +88,14 @@ public final class ExchangeTrades implements ExchangeModel, OutputListener {
         return 0;
     }
 
-    @Override
-    public void save(StateWriter out) {
-        out.putLong(number);
+    /** Makes a new object expect the output after this one. */
+    public void continueAfter(long output) {
+        number = output;
     }
 
     @Override
-    public void load(StateReader in) {
-        number = in.getLong();
+    public void transfer(Snapshot snapshot) {
+        number = snapshot.number("number", number);
     }
 
     @Override

@@ -105,7 +105,11 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
         ticks = new ArrayList<>();
         number = current.after();
         time = 0;
-        return new ModelStart(ModelStart.Kind.SNAPSHOT, number, 0, trades -> trades.load(current::after));
+        return new ModelStart(
+                ModelStart.Kind.SNAPSHOT,
+                number,
+                0,
+                trades -> ((ExchangeTrades) trades).continueAfter(current.after()));
     }
 
     @Override

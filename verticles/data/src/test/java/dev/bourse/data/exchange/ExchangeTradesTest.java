@@ -110,7 +110,7 @@ class ExchangeTradesTest {
     void readingCanStartAtAnyOutputAndCountsEachOutputOnce() {
         take(trades, 1, last());
         ExchangeTrades other = trades();
-        other.load(() -> last() / 2);
+        other.continueAfter(last() / 2);
 
         assertThat(take(other, last() / 2 + 1, last())).isNotEmpty().isEqualTo(SESSION.ticksAfter(last() / 2, ""));
         assertThat(counters.report().records()).isEqualTo(last());

@@ -1,30 +1,37 @@
 package dev.bourse.fix.order;
 
 import dev.bourse.exchange.message.CommandWriter;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.function.Consumer;
 import org.agrona.BitUtil;
 
-/** Numbers of variable length in a small array, for writing or for reading. Not thread-safe. */
-final class EntryBytes implements StateWriter, StateReader {
+/** A snapshot for an entry of a session's store. Its numbers have variable length. Not thread-safe. */
+final class EntryBytes extends Snapshot {
     private byte[] bytes;
     private int at;
 
     /** For writing. */
     EntryBytes() {
-        this(new byte[256]);
+        super(false);
+        bytes = new byte[256];
     }
 
     /** For reading. */
     EntryBytes(byte[] bytes) {
+        super(true);
         this.bytes = bytes;
     }
 
     @Override
-    public void putLong(long value) {
+    public long number(String name, long value) {
+        return isLoading() ? read() : write(value);
+    }
+
+    private long write(long value) {
         if (bytes.length - at < 10) {
             bytes = Arrays.copyOf(bytes, 2 * bytes.length);
         }
@@ -34,10 +41,10 @@ final class EntryBytes implements StateWriter, StateReader {
             bytes[at++] = (byte) (rest | 0x80);
         }
         bytes[at++] = (byte) rest;
+        return value;
     }
 
-    @Override
-    public long getLong() {
+    private long read() {
         long value = 0;
         int shift = 0;
         do {
@@ -47,35 +54,30 @@ final class EntryBytes implements StateWriter, StateReader {
         return Long.rotateRight(value, 1);
     }
 
-    /** Writes an SBE message in words of eight bytes, most of which are small numbers. */
-    void putBytes(byte[] message) {
-        putLong(message.length);
-        ByteBuffer words = words(message.length).put(message).rewind();
-        while (words.hasRemaining()) {
-            putLong(words.getLong());
+    /** Transfers an SBE message in words of eight bytes, most of which are small numbers. */
+    @Override
+    public byte[] bytes(String name, byte[] message, int from, int to) {
+        int length = integer(name, to - from, 0, CommandWriter.LONGEST);
+        ByteBuffer words = ByteBuffer.wrap(
+                        Arrays.copyOf(Arrays.copyOfRange(message, from, to), BitUtil.align(length, Long.BYTES)))
+                .order(ByteOrder.LITTLE_ENDIAN);
+        for (int word = 0; word < length; word += Long.BYTES) {
+            words.putLong(word, number(name, words.getLong(word)));
         }
+        return isLoading() ? Arrays.copyOf(words.array(), length) : message;
     }
 
-    byte[] getBytes() {
-        int length = getInt("length of a command", 0, CommandWriter.LONGEST);
-        ByteBuffer words = words(length);
-        while (words.hasRemaining()) {
-            words.putLong(getLong());
+    /** Transfers the last values of an entry, which need no count. */
+    <T> void rest(String name, Collection<T> saved, Class<T> type, Consumer<T> add) {
+        if (!isLoading()) {
+            saved.forEach(value -> value(name, type, value));
         }
-        byte[] message = new byte[length];
-        words.get(0, message);
-        return message;
-    }
-
-    boolean hasMore() {
-        return at < bytes.length;
+        while (isLoading() && at < bytes.length) {
+            add.accept(value(name, type, null));
+        }
     }
 
     byte[] written() {
         return Arrays.copyOf(bytes, at);
-    }
-
-    private static ByteBuffer words(int length) {
-        return ByteBuffer.allocate(BitUtil.align(length, Long.BYTES)).order(ByteOrder.LITTLE_ENDIAN);
     }
 }

@@ -1,8 +1,5 @@
 package dev.bourse.fix.order;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
-
 /**
  * What never changes in an order, and is known before the exchange accepts it.
  *
@@ -20,20 +17,5 @@ record OrderIdentity(int account, int instrument, boolean buy, String firstClien
 
     long exitId() {
         return Long.parseLong(firstClientId.substring(EXIT.length()));
-    }
-
-    void save(StateWriter out) {
-        out.putLong(account);
-        out.putLong(instrument);
-        out.putFlag(buy);
-        out.putText(firstClientId);
-    }
-
-    static OrderIdentity load(StateReader in) {
-        return new OrderIdentity((int) in.getLong(), (int) in.getLong(), in.getFlag("side"), readId(in));
-    }
-
-    static String readId(StateReader in) {
-        return in.getText("ClOrdID", MAX_ID_LENGTH);
     }
 }

@@ -68,9 +68,7 @@ public final class OrderReporter {
 
     /** Continues a session with its checkpoint and its later results of {@link RequestQueue#saveNew}. */
     public void resume(byte[] checkpoint, List<byte[]> laterRequests, long lastReported) {
-        EntryBytes in = new EntryBytes(checkpoint);
-        applied = in.getLong();
-        orders.load(in);
+        applied = transfer(new EntryBytes(checkpoint));
         laterRequests.forEach(orders.requests::loadNew);
         reported = lastReported;
         silentUntil = lastReported;
@@ -88,9 +86,15 @@ public final class OrderReporter {
     /** The whole state. */
     public byte[] checkpoint() {
         EntryBytes out = new EntryBytes();
-        out.putLong(applied());
-        orders.save(out);
+        transfer(out);
         return out.written();
+    }
+
+    /** Returns the number of the last output that the snapshot includes. */
+    private long transfer(EntryBytes snapshot) {
+        long last = snapshot.number("applied output", applied());
+        orders.transfer(snapshot);
+        return last;
     }
 
     /** The requests that wait for the exchange. */

@@ -76,23 +76,4 @@ record PendingRequest(
         return new UnsafeBuffer(command)
                 .getLong(Messages.HEADER + PlaceOrderDecoder.quantityEncodingOffset(), PlaceOrderDecoder.BYTE_ORDER);
     }
-
-    void save(EntryBytes out) {
-        out.putText(kind.name());
-        out.putLong(receivedMillis);
-        out.putText(clientId);
-        out.putText(originalId);
-        order.save(out);
-        out.putBytes(command);
-    }
-
-    static PendingRequest load(EntryBytes in) {
-        return new PendingRequest(
-                Kind.valueOf(in.getText("kind", 16)),
-                in.getLong(),
-                OrderIdentity.readId(in),
-                OrderIdentity.readId(in),
-                OrderIdentity.load(in),
-                in.getBytes());
-    }
 }

@@ -4,6 +4,7 @@ import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.exchange.session.CommandStreams;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -47,15 +48,13 @@ public final class RequestQueue {
     /** Returns the requests since the last call or checkpoint. */
     public byte[] saveNew() {
         EntryBytes out = new EntryBytes();
-        unsaved.forEach(request -> request.save(out));
-        unsaved.clear();
-        saved = last;
+        transfer(out, unsaved);
         return out.written();
     }
 
     /** Adds the result of {@link #saveNew}. */
     public void loadNew(byte[] requests) {
-        loadAll(new EntryBytes(requests));
+        transfer(new EntryBytes(requests), List.of());
     }
 
     /** Allows sending what was saved. */
@@ -161,30 +160,19 @@ public final class RequestQueue {
         return all;
     }
 
-    void save(EntryBytes out) {
-        out.putLong(last);
-        out.putLong(usedIds.size());
-        usedIds.forEach(out::putText);
-        pending.forEach(request -> request.save(out));
-        unsaved.clear();
-        saved = last;
+    void transfer(EntryBytes snapshot) {
+        last = snapshot.integer("last request", last);
+        snapshot.values("used ClOrdIDs", usedIds, String.class, usedIds::add);
+        transfer(snapshot, pending);
     }
 
-    void load(EntryBytes in) {
-        last = (int) in.getLong();
-        for (long left = in.getLong(); left > 0; left--) {
-            usedIds.add(OrderIdentity.readId(in));
-        }
-        loadAll(in);
-    }
-
-    private void loadAll(EntryBytes in) {
-        while (in.hasMore()) {
-            add(PendingRequest.load(in));
-        }
+    private void transfer(EntryBytes snapshot, Collection<PendingRequest> requests) {
+        snapshot.rest("request", requests, PendingRequest.class, this::add);
         unsaved.clear();
         saved = last;
-        stored = last;
+        if (snapshot.isLoading()) {
+            stored = last;
+        }
     }
 
     private static boolean startsAtOrBefore(ArrayDeque<PendingRequest> requests, int number) {

@@ -6,9 +6,8 @@ import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.gateway.model.Order;
+import dev.bourse.market.snapshot.Snapshot;
 import org.jspecify.annotations.Nullable;
 import quickfix.field.OrdStatus;
 
@@ -102,38 +101,30 @@ final class SessionOrder {
         return status == OrdStatus.NEW || status == OrdStatus.PARTIALLY_FILLED;
     }
 
-    void save(StateWriter out) {
-        out.putLong(id);
-        identity.save(out);
-        out.putLong(type.value());
-        out.putLong(timeInForce.value());
-        out.putText(clientId);
-        out.putLong(status | (isBracket ? BRACKET : 0) | (awaitsExit ? AWAITS_EXIT : 0));
-        out.putLong(price);
-        out.putLong(stopPrice);
-        out.putLong(quantity);
-        out.putLong(filled);
-        out.putLong(value);
-        if (identity.isExit()) {
-            out.putLong(parentId);
+    /** What never changes. */
+    record Key(long id, OrderIdentity identity, OrderType type, TimeInForce timeInForce) {
+        SessionOrder order() {
+            return new SessionOrder(id, identity, type, timeInForce);
         }
     }
 
-    static SessionOrder load(StateReader in) {
-        SessionOrder order = new SessionOrder(
-                in.getLong(), OrderIdentity.load(in), OrderType.get((short) in.getLong()), TimeInForce.get((short)
-                        in.getLong()));
-        order.clientId = OrderIdentity.readId(in);
-        long statusAndFlags = in.getLong();
-        order.status = (char) statusAndFlags;
-        order.isBracket = (statusAndFlags & BRACKET) != 0;
-        order.awaitsExit = (statusAndFlags & AWAITS_EXIT) != 0;
-        order.price = in.getLong();
-        order.stopPrice = in.getLong();
-        order.quantity = in.getLong();
-        order.filled = in.getLong();
-        order.value = in.getLong();
-        order.parentId = order.identity.isExit() ? in.getLong() : 0;
-        return order;
+    Key key() {
+        return new Key(id, identity, type, timeInForce);
+    }
+
+    void transfer(Snapshot snapshot) {
+        clientId = snapshot.text("client id", clientId);
+        long flags = snapshot.number("status", status | (isBracket ? BRACKET : 0) | (awaitsExit ? AWAITS_EXIT : 0));
+        status = (char) flags;
+        isBracket = (flags & BRACKET) != 0;
+        awaitsExit = (flags & AWAITS_EXIT) != 0;
+        price = snapshot.number("price", price);
+        stopPrice = snapshot.number("stop price", stopPrice);
+        quantity = snapshot.number("quantity", quantity);
+        filled = snapshot.number("filled", filled);
+        value = snapshot.number("value", value);
+        if (identity.isExit()) {
+            parentId = snapshot.number("parent id", parentId);
+        }
     }
 }

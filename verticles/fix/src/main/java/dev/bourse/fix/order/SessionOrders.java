@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -94,17 +95,15 @@ final class SessionOrders {
         byClientId.remove(order.clientId, order);
     }
 
-    void save(EntryBytes out) {
-        out.putLong(byId.size());
-        ended.forEach(order -> order.save(out));
-        unfinished().forEach(order -> order.save(out));
-        requests.save(out);
-    }
-
-    void load(EntryBytes in) {
-        for (long left = in.getLong(); left > 0; left--) {
-            add(SessionOrder.load(in));
-        }
-        requests.load(in);
+    void transfer(EntryBytes snapshot) {
+        List<SessionOrder> all =
+                Stream.concat(ended.stream(), unfinished().stream()).toList();
+        snapshot.objects("orders", all, SessionOrder.Key.class, SessionOrder::key, SessionOrder.Key::order, order -> {
+            order.transfer(snapshot);
+            if (snapshot.isLoading()) {
+                add(order);
+            }
+        });
+        requests.transfer(snapshot);
     }
 }

@@ -140,9 +140,9 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
 
     void restartExchangeFromSnapshot() {
         EntryBytes snapshot = new EntryBytes();
-        exchange.save(snapshot);
+        exchange.transfer(snapshot);
         exchange = new SequencedExchange(16, this);
-        exchange.load(new EntryBytes(snapshot.written()));
+        exchange.transfer(new EntryBytes(snapshot.written()));
     }
 
     /** Does all that is due, and returns the new messages. */

@@ -1,6 +1,7 @@
 package dev.bourse.gateway.model;
 
 import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -213,5 +214,21 @@ public final class Account {
         if (firm != null) {
             firm.forgetOldest(event);
         }
+    }
+
+    /** Transfers all but orders, events and the firm, which the model adds again. */
+    void transfer(Snapshot snapshot) {
+        kyc = snapshot.value("kyc", kyc);
+        kycMicros = snapshot.number("kyc micros", kycMicros);
+        killed = snapshot.flag("killed", killed);
+        closed = snapshot.flag("closed", closed);
+        limits = snapshot.value("limits", limits);
+        forgotten = snapshot.number("forgotten", forgotten);
+        since = snapshot.number("since", since);
+        snapshot.values("mass cancels", massCancels, int.class, long.class);
+        snapshot.objects(
+                "balances", balances, int.class, asset -> new Balance(), balance -> balance.transfer(snapshot));
+        snapshot.objects(
+                "positions", positions, int.class, id -> new Position(), position -> position.transfer(snapshot));
     }
 }

@@ -1,5 +1,7 @@
 package dev.bourse.gateway.model;
 
+import dev.bourse.market.snapshot.Snapshot;
+
 /** An account's balance of an asset, in smallest units. Not thread-safe. */
 public final class Balance {
     long available;
@@ -23,5 +25,10 @@ public final class Balance {
     void hold(long amount) {
         available -= amount;
         held += amount;
+    }
+
+    void transfer(Snapshot snapshot) {
+        available = snapshot.number("available", available);
+        held = snapshot.number("held", held);
     }
 }

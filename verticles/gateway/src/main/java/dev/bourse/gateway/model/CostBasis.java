@@ -1,7 +1,5 @@
 package dev.bourse.gateway.model;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import java.math.BigInteger;
 
 /**
@@ -46,23 +44,6 @@ record CostBasis(long lots, BigInteger cost, BigInteger cashFlow, long day, BigI
                 value,
                 now.cashFlow.add(now.cost),
                 now.cashFlow.add(value).subtract(now.earlierProfit));
-    }
-
-    void save(StateWriter out) {
-        out.putLong(lots);
-        out.putNumber(cost);
-        out.putNumber(cashFlow);
-        out.putLong(day);
-        out.putNumber(earlierProfit);
-    }
-
-    static CostBasis load(StateReader in) {
-        return new CostBasis(
-                in.getLong(),
-                in.getNumber("cost"),
-                in.getNumber("cash flow"),
-                in.getLong(),
-                in.getNumber("earlier profit"));
     }
 
     private BigInteger costAfter(long added, BigInteger value) {

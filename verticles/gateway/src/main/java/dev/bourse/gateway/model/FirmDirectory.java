@@ -2,9 +2,8 @@ package dev.bourse.gateway.model;
 
 import dev.bourse.exchange.account.BlockTrades;
 import dev.bourse.exchange.protocol.AllocationState;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.Allocation;
+import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import java.util.Collection;
@@ -19,9 +18,6 @@ import java.util.stream.Stream;
 
 /** The firms of the model, their unallocated trades, all pending allocations and the latest others. Not thread-safe. */
 public final class FirmDirectory {
-    private static final int MAX_TEXT_LENGTH = 36;
-    private static final int MAX = Integer.MAX_VALUE;
-
     final BlockTrades unallocated = new BlockTrades();
     private final ReadModel model;
     private final int maxEnded;
@@ -33,6 +29,10 @@ public final class FirmDirectory {
     private final Map<Reference, Allocation> byReference = new HashMap<>();
 
     private record Reference(int account, String text) {}
+
+    private record Named(int id, String name, int maxAccounts) {}
+
+    private record Member(int id, String name, boolean block) {}
 
     FirmDirectory(ReadModel model, int maxEnded) {
         this.model = model;
@@ -137,36 +137,29 @@ public final class FirmDirectory {
         return List.of(get(firmOf(allocation.account())), get(firmOf(allocation.receiver())));
     }
 
-    void save(StateWriter out) {
-        out.putLong(firms.size());
-        for (Firm firm : firms.values()) {
-            out.putLong(firm.id());
-            out.putText(firm.name());
-            out.putLong(firm.maxAccounts);
-            out.putLong(firm.accounts.size());
-            for (Account account : firm.accounts.values()) {
-                out.putLong(account.id());
-                out.putText(account.name);
-                out.putFlag(account.block);
-            }
-        }
-        unallocated.save(out);
-        out.putLong(ended.size() + pending.size());
-        ended.values().forEach(allocation -> allocation.save(out));
-        pending.values().forEach(allocation -> allocation.save(out));
-    }
-
-    void load(StateReader in) {
-        for (int left = in.getInt("firms", 0, MAX); left > 0; left--) {
-            int firm = in.getInt("firm", 0, MAX);
-            set(firm, in.getText("name", MAX_TEXT_LENGTH), in.getInt("maximum of accounts", 0, MAX));
-            for (int accounts = in.getInt("accounts", 0, MAX); accounts > 0; accounts--) {
-                join(in.getInt("account", 0, MAX), firm, in.getText("name", MAX_TEXT_LENGTH), in.getFlag("block"));
-            }
-        }
-        unallocated.load(in);
-        for (int left = in.getInt("allocations", 0, MAX); left > 0; left--) {
-            store(Allocation.load(in));
-        }
+    void transfer(Snapshot snapshot) {
+        snapshot.objects(
+                "firms",
+                firms.values(),
+                Named.class,
+                firm -> new Named(firm.id(), firm.name(), firm.maxAccounts),
+                firm -> {
+                    set(firm.id(), firm.name(), firm.maxAccounts());
+                    return get(firm.id());
+                },
+                firm -> snapshot.values(
+                        "accounts of a firm",
+                        firm.accounts.values().stream()
+                                .map(account -> new Member(account.id(), account.name, account.block))
+                                .toList(),
+                        Member.class,
+                        member -> join(member.id(), firm.id(), member.name(), member.block())));
+        unallocated.transfer(snapshot);
+        snapshot.values(
+                "allocations",
+                Stream.concat(ended.values().stream(), pending.values().stream())
+                        .toList(),
+                Allocation.class,
+                this::store);
     }
 }

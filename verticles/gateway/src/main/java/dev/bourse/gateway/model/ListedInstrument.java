@@ -3,6 +3,7 @@ package dev.bourse.gateway.model;
 import dev.bourse.exchange.book.MarketBook;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.market.snapshot.Snapshot;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -156,5 +157,28 @@ public final class ListedInstrument {
         } catch (ArithmeticException notDecimal) {
             return null;
         }
+    }
+
+    /** What never changes after an instrument was listed. */
+    record Listing(int id, String symbol, Asset base, Asset quote, long lotBaseUnits, long tickQuoteUnits) {
+        ListedInstrument instrument() {
+            return new ListedInstrument(id, symbol, base, quote, lotBaseUnits, tickQuoteUnits);
+        }
+    }
+
+    Listing listing() {
+        return new Listing(id, symbol, base, quote, lotBaseUnits, tickQuoteUnits);
+    }
+
+    void transfer(Snapshot snapshot) {
+        makerFeeBps = snapshot.integer("maker fee bps", makerFeeBps);
+        takerFeeBps = snapshot.integer("taker fee bps", takerFeeBps);
+        matchingPolicy = snapshot.value("matching policy", matchingPolicy);
+        phase = snapshot.value("phase", phase);
+        delisted = snapshot.flag("delisted", delisted);
+        rules = snapshot.value("rules", rules);
+        prices.transfer(snapshot);
+        book.transfer(snapshot);
+        volume.transfer(snapshot);
     }
 }

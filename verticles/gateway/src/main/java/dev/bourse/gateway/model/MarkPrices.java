@@ -1,7 +1,6 @@
 package dev.bourse.gateway.model;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 
 /**
  * The prices at which the positions in an instrument are valued. Each is the value of one lot in smallest units of the
@@ -28,17 +27,10 @@ final class MarkPrices {
         day++;
     }
 
-    void save(StateWriter out) {
-        out.putLong(first);
-        out.putLong(last);
-        out.putLong(previousClose);
-        out.putLong(day);
-    }
-
-    void load(StateReader in) {
-        first = in.getLong();
-        last = in.getLong();
-        previousClose = in.getLong();
-        day = in.getLong();
+    void transfer(Snapshot snapshot) {
+        first = snapshot.number("first", first);
+        last = snapshot.number("last", last);
+        previousClose = snapshot.number("previous close", previousClose);
+        day = snapshot.number("day", day);
     }
 }

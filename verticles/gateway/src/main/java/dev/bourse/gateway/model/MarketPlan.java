@@ -6,10 +6,9 @@ import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.MarketTransitionDecoder;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.TransitionScheduledDecoder;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.ExchangeMarket;
 import dev.bourse.exchange.state.ScheduledTransition;
+import dev.bourse.market.snapshot.Snapshot;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.Collections;
@@ -18,7 +17,6 @@ import java.util.TreeMap;
 /** The trading hours of the exchange's first market: the current phase and the planned transitions. Not thread-safe. */
 public final class MarketPlan {
     static final int MARKET = 0;
-    private static final int MAX_NAME_LENGTH = 32;
 
     private final TreeMap<Long, Planned> planned = new TreeMap<>();
     private String calendar = "";
@@ -103,30 +101,13 @@ public final class MarketPlan {
         }
     }
 
-    void save(StateWriter out) {
-        out.putText(calendar);
-        out.putLong(phase.value());
-        out.putLong(date);
-        out.putLong(planned.size());
-        planned.values().forEach(each -> {
-            out.putLong(each.timeMicros());
-            out.putLong(each.phase().value());
-            out.putLong(each.date().toEpochDay());
-            out.putFlag(each.endsDay());
-        });
-    }
-
-    void load(StateReader in) {
-        calendar = in.getText("name of the calendar", MAX_NAME_LENGTH);
-        phase = Phase.get((short) in.getInt("phase of the market", 0, Phase.CLOSED.value()));
-        date = in.getInt("trading date", Integer.MIN_VALUE, Integer.MAX_VALUE);
-        for (int left = in.getInt("planned transitions", 0, Integer.MAX_VALUE); left > 0; left--) {
-            plan(
-                    in.getLong(),
-                    Phase.get((short) in.getInt("planned phase", 0, Phase.CLOSED.value())),
-                    in.getInt("planned date", Integer.MIN_VALUE, Integer.MAX_VALUE),
-                    in.getFlag("whether a day ends"));
-        }
+    void transfer(Snapshot snapshot) {
+        calendar = snapshot.text("calendar", calendar);
+        phase = snapshot.value("phase", phase);
+        date = snapshot.integer("date", date);
+        snapshot.storeAsNumber(LocalDate.class, LocalDate::toEpochDay, LocalDate::ofEpochDay);
+        snapshot.values(
+                "planned transitions", planned.values(), Planned.class, each -> planned.put(each.timeMicros(), each));
     }
 
     private void plan(long time, Phase next, int ofDate, boolean endsDay) {

@@ -6,6 +6,7 @@ import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.market.snapshot.Snapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class Order {
+    private static final Status[] STATES = Status.values();
+
     final ListedInstrument instrument;
     final int account;
     private final long id;
@@ -228,5 +231,36 @@ public final class Order {
 
     boolean isBuy() {
         return instructions.side() == Side.BUY;
+    }
+
+    /** What it takes to create an order. */
+    record Placement(int account, ListedInstrument instrument, Terms terms) {
+        Order order() {
+            return new Order(account, instrument, terms);
+        }
+    }
+
+    Placement placement() {
+        return new Placement(
+                account, instrument, new Terms(id, clientOrderId, createdMicros, instructions, placed, onArrival));
+    }
+
+    void transfer(Snapshot snapshot) {
+        options = options.transfer(snapshot);
+        stopPrice = snapshot.number("stop price", stopPrice);
+        price = snapshot.number("price", price);
+        quantity = snapshot.number("quantity", quantity);
+        remaining = snapshot.number("remaining", remaining);
+        filled = snapshot.number("filled", filled);
+        held = snapshot.number("held", held);
+        value = snapshot.number("value", value);
+        fee = snapshot.number("fee", fee);
+        tradedBefore = snapshot.flag("traded before", tradedBefore);
+        updatedMicros = snapshot.number("updated micros", updatedMicros);
+        triggered = snapshot.flag("triggered", triggered);
+        status = STATES[snapshot.integer("status", status.ordinal(), 0, STATES.length - 1)];
+        cancelReason = snapshot.flag("cancelled", cancelReason != null)
+                ? snapshot.value("cancel reason", CancelReason.class, cancelReason)
+                : null;
     }
 }

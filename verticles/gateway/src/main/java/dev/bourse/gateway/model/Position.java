@@ -1,5 +1,6 @@
 package dev.bourse.gateway.model;
 
+import dev.bourse.market.snapshot.Snapshot;
 import java.math.BigInteger;
 
 /**
@@ -72,5 +73,16 @@ public final class Position {
             soldValue = soldValue.add(BigInteger.valueOf(value));
         }
         fees = fees.add(BigInteger.valueOf(fee));
+    }
+
+    void transfer(Snapshot snapshot) {
+        bought = snapshot.number("bought", bought);
+        sold = snapshot.number("sold", sold);
+        openBuy = snapshot.number("open buy", openBuy);
+        openSell = snapshot.number("open sell", openSell);
+        boughtValue = snapshot.value("bought value", boughtValue);
+        soldValue = snapshot.value("sold value", soldValue);
+        fees = snapshot.value("fees", fees);
+        basis = snapshot.value("basis", basis);
     }
 }

@@ -2,24 +2,28 @@ package dev.bourse.gateway.model;
 
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.protocol.Kyc;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.OutputDecoder;
+import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -30,8 +34,8 @@ import org.agrona.collections.Long2ObjectHashMap;
  * number of ended orders and events. Not thread-safe.
  */
 public final class ReadModel implements ExchangeModel {
-    /** The version of the format of {@link #save}. Increase it with every change of the format. */
-    public static final int LAYOUT = 9;
+    /** The version of the format of {@link #transfer}. Increase it with every change of the format. */
+    public static final int LAYOUT = 10;
 
     private final Bounds bounds;
     private final Consumer<AccountEvent> listener;
@@ -79,13 +83,35 @@ public final class ReadModel implements ExchangeModel {
     }
 
     @Override
-    public void save(StateWriter out) {
-        new ModelWriter(this, out).write();
-    }
-
-    @Override
-    public void load(StateReader in) {
-        new ModelReader(this, in).read();
+    public void transfer(Snapshot snapshot) {
+        applied = snapshot.number("applied", applied);
+        since = snapshot.number("since", since);
+        highestAccount = snapshot.integer("highest account", highestAccount);
+        plan.transfer(snapshot);
+        halted = snapshot.flag("halted", halted);
+        snapshot.values("assets", assets.values(), Asset.class, asset -> assets.put(asset.id(), asset));
+        snapshot.storeAsNumber(Asset.class, Asset::id, id -> assets.get((int) id));
+        snapshot.objects(
+                "instruments",
+                instruments.values(),
+                ListedInstrument.Listing.class,
+                ListedInstrument::listing,
+                listing -> {
+                    ListedInstrument instrument = listing.instrument();
+                    add(instrument);
+                    return instrument;
+                },
+                instrument -> instrument.transfer(snapshot));
+        snapshot.storeAsNumber(ListedInstrument.class, ListedInstrument::id, id -> instruments.get((int) id));
+        List<Account> sorted = sortedAccounts();
+        snapshot.objects(
+                "accounts", sorted, int.class, Account::id, this::accountOf, account -> account.transfer(snapshot));
+        snapshot.storeAsNumber(Account.class, Account::id, id -> accounts.get((int) id));
+        snapshot.values("accounts to verify", pending, Account.class, pending::add);
+        transfers.transfer(snapshot);
+        firms.transfer(snapshot);
+        transferOrders(snapshot, sorted);
+        snapshot.values("events", events, AccountEvent.class, this::store);
     }
 
     @Override
@@ -294,5 +320,48 @@ public final class ReadModel implements ExchangeModel {
         orders.remove(order.id());
         account.delete(order);
         account.byClientOrderId.remove(order.clientOrderId(), order);
+    }
+
+    /** Sorts by number, so that equal models have equal bytes. Uses no iterator, which other readers would share. */
+    private List<Account> sortedAccounts() {
+        List<Account> sorted = new ArrayList<>(accounts.size());
+        accounts.forEachInt((id, account) -> sorted.add(account));
+        sorted.sort(Comparator.comparingInt(Account::id));
+        return sorted;
+    }
+
+    /** Transfers the open orders, the ended orders from the oldest on, and the orders that only events refer to. */
+    private void transferOrders(Snapshot snapshot, List<Account> sorted) {
+        List<Order> open = new ArrayList<>();
+        sorted.stream().filter(account -> !account.isFirm).forEach(account -> open.addAll(account.open.values()));
+        List<Order> endedOrders = new ArrayList<>(ended);
+        List<Order> ofEvents = events.stream()
+                .map(AccountEvent::order)
+                .filter(order -> !orders.containsKey(order.id()))
+                .distinct()
+                .collect(Collectors.toCollection(ArrayList::new));
+        Map<Long, Order> loaded = new HashMap<>();
+        for (List<Order> group : List.of(open, endedOrders, ofEvents)) {
+            snapshot.objects(
+                    "orders",
+                    group,
+                    Order.Placement.class,
+                    Order::placement,
+                    placement -> {
+                        Order order = placement.order();
+                        group.add(order);
+                        loaded.put(order.id(), order);
+                        return order;
+                    },
+                    order -> order.transfer(snapshot));
+        }
+        snapshot.storeAsNumber(Order.class, Order::id, loaded::get);
+        if (snapshot.isLoading()) {
+            // Ids are in the order of arrival. If two orders have the same client order id, the later one counts.
+            Stream.concat(open.stream(), endedOrders.stream())
+                    .sorted(Comparator.comparingLong(Order::id))
+                    .forEach(this::add);
+            endedOrders.forEach(this::end);
+        }
     }
 }

@@ -1,7 +1,6 @@
 package dev.bourse.gateway.model;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
 import java.util.List;
 
@@ -48,17 +47,10 @@ public final class TradedVolume {
         averages[at] = averages[at] == 0 ? lotsOfPart : (3 * averages[at] + lotsOfPart) / 4;
     }
 
-    void save(StateWriter out) {
-        out.putLong(total);
-        out.putLong(part);
-        out.putLong(lotsOfPart);
-        Arrays.stream(usual).forEach(out::putLong);
-    }
-
-    void load(StateReader in) {
-        total = in.getLong();
-        part = in.getLong();
-        lotsOfPart = in.getLong();
-        Arrays.setAll(usual, at -> in.getLong());
+    void transfer(Snapshot snapshot) {
+        total = snapshot.number("total", total);
+        part = snapshot.number("part", part);
+        lotsOfPart = snapshot.number("lots of part", lotsOfPart);
+        snapshot.numbers("usual lots", usual, 0, PARTS);
     }
 }

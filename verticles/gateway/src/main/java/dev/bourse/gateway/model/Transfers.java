@@ -2,10 +2,8 @@ package dev.bourse.gateway.model;
 
 import dev.bourse.exchange.protocol.TransferChangedDecoder;
 import dev.bourse.exchange.protocol.TransferState;
-import dev.bourse.exchange.protocol.TransferType;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.ExchangeTransfer;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
@@ -17,8 +15,6 @@ import java.util.TreeSet;
 
 /** All open transfers, the newest of the others, and the amounts that need no approval. Not thread-safe. */
 public final class Transfers {
-    private static final int MAX_TEXT_LENGTH = 64;
-
     private final Map<Integer, Asset> assets;
     private final int maxClosed;
     private final TreeMap<Long, Transfer> all = new TreeMap<>();
@@ -104,48 +100,27 @@ public final class Transfers {
         close(transfer);
     }
 
-    void save(StateWriter out) {
-        out.putLong(approvalLimits.size());
-        approvalLimits.forEach((asset, amount) -> {
-            out.putLong(asset);
-            out.putLong(amount);
+    void transfer(Snapshot snapshot) {
+        snapshot.values("approval limits", approvalLimits, int.class, long.class);
+        snapshot.objects("transfers", all.values(), Saved.class, Saved::of, Saved::transfer, transfer -> {
+            transfer.updatedMicros = snapshot.number("time of the change", transfer.updatedMicros);
+            transfer.reason = snapshot.text("reason", transfer.reason);
+            if (snapshot.isLoading()) {
+                add(transfer);
+                close(transfer);
+            }
         });
-        out.putLong(all.size());
-        all.values().forEach(transfer -> save(transfer, out));
     }
 
-    void load(StateReader in) {
-        for (int left = in.getInt("approval limits", 0, Integer.MAX_VALUE); left > 0; left--) {
-            setApprovalLimit(in.getInt("asset", 0, Integer.MAX_VALUE), in.getLong());
+    private record Saved(
+            long id, int account, String reference, Transfer.Terms terms, TransferState state, long createdMicros) {
+        static Saved of(Transfer of) {
+            return new Saved(of.id(), of.account(), of.reference(), of.terms(), of.state, of.createdMicros());
         }
-        for (int left = in.getInt("transfers", 0, Integer.MAX_VALUE); left > 0; left--) {
-            long id = in.getLong();
-            int account = in.getInt("account", 0, Integer.MAX_VALUE);
-            String reference = in.getText("reference", MAX_TEXT_LENGTH);
-            TransferType type = TransferType.get((short) in.getInt("type", 0, Byte.MAX_VALUE));
-            Asset asset = asset(in.getInt("asset", 0, Integer.MAX_VALUE));
-            Transfer.Terms terms = new Transfer.Terms(type, asset, in.getLong(), in.getLong());
-            TransferState state = TransferState.get((short) in.getInt("state", 0, Byte.MAX_VALUE));
-            Transfer transfer = new Transfer(id, account, reference, terms, state, in.getLong());
-            transfer.updatedMicros = in.getLong();
-            transfer.reason = in.getText("reason", MAX_TEXT_LENGTH);
-            add(transfer);
-            close(transfer);
-        }
-    }
 
-    private static void save(Transfer transfer, StateWriter out) {
-        out.putLong(transfer.id());
-        out.putLong(transfer.account());
-        out.putText(transfer.reference());
-        out.putLong(transfer.terms().type().value());
-        out.putLong(transfer.terms().asset().id());
-        out.putLong(transfer.terms().amount());
-        out.putLong(transfer.terms().correctedId());
-        out.putLong(transfer.state.value());
-        out.putLong(transfer.createdMicros());
-        out.putLong(transfer.updatedMicros);
-        out.putText(transfer.reason);
+        Transfer transfer() {
+            return new Transfer(id, account, reference, terms, state, createdMicros);
+        }
     }
 
     private void add(Transfer transfer) {

@@ -57,7 +57,7 @@ class ModelSnapshotTest {
     private static byte[] save(ReadModel model) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         SnapshotWriter out = new SnapshotWriter((block, length) -> bytes.write(block, 0, length));
-        model.save(out);
+        model.transfer(out);
         out.finish();
         return bytes.toByteArray();
     }
@@ -66,7 +66,7 @@ class ModelSnapshotTest {
         ByteArrayInputStream in = new ByteArrayInputStream(bytes);
         SnapshotReader reader = new SnapshotReader((into, length) -> in.readNBytes(into, 0, length));
         ReadModel model = new ReadModel(BOUNDS, event -> {});
-        model.load(reader);
+        model.transfer(reader);
         reader.finish();
         return model;
     }

@@ -2,8 +2,7 @@ package dev.bourse.history.record;
 
 import dev.bourse.exchange.book.InstrumentDefinition;
 import dev.bourse.exchange.book.MarketBook;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 
 /** The order book of an instrument, and its best prices after the last output. */
 final class RecordedBook {
@@ -56,17 +55,8 @@ final class RecordedBook {
         return changed;
     }
 
-    void save(StateWriter out) {
-        for (long word : best) {
-            out.putLong(word);
-        }
-        book.save(out);
-    }
-
-    void load(StateReader in) {
-        for (int at = 0; at < WORDS; at++) {
-            best[at] = in.getLong();
-        }
-        book.load(in);
+    void transfer(Snapshot snapshot) {
+        snapshot.numbers("best prices", best, 0, WORDS);
+        book.transfer(snapshot);
     }
 }

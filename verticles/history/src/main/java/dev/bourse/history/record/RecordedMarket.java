@@ -11,8 +11,6 @@ import dev.bourse.exchange.protocol.OrderCancelledDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
 import dev.bourse.exchange.protocol.Side;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.ExchangeInstrument;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeOrder;
@@ -20,6 +18,7 @@ import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.exchange.state.OutputListener;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -33,9 +32,6 @@ import org.agrona.collections.Int2ObjectHashMap;
 public final class RecordedMarket implements ExchangeModel, OutputListener {
     /** The version of the format of {@link #save}. Increase it with each change of the format. */
     public static final int LAYOUT = 1;
-
-    private static final int MAX_TEXT = 64;
-    private static final int MAX_COUNT = Integer.MAX_VALUE;
 
     private final RowBuilder trades = new RowBuilder();
     private final RowBuilder books = new RowBuilder();
@@ -238,56 +234,18 @@ public final class RecordedMarket implements ExchangeModel, OutputListener {
     }
 
     @Override
-    public void save(StateWriter out) {
-        out.putLong(number);
-        out.putLong(time);
-        out.putLong(since);
-        out.putLong(origin);
-        out.putLong(assets.size());
-        assets.forEach((id, asset) -> {
-            out.putLong(id);
-            saveAsset(asset, out);
-        });
-        out.putLong(instruments.size());
-        for (RecordedBook each : instruments.values()) {
-            InstrumentDefinition of = each.definition();
-            out.putLong(of.id());
-            out.putText(of.symbol());
-            saveAsset(of.base(), out);
-            saveAsset(of.quote(), out);
-            out.putLong(of.lotBaseUnits());
-            out.putLong(of.tickQuoteUnits());
-            each.save(out);
-        }
-    }
-
-    @Override
-    public void load(StateReader in) {
-        number = in.getLong();
-        time = in.getLong();
-        since = in.getLong();
-        origin = in.getLong();
-        for (int left = in.getInt("assets", 0, MAX_COUNT); left > 0; left--) {
-            assets.put(in.getInt("asset", 0, MAX_COUNT), loadAsset(in));
-        }
-        for (int left = in.getInt("instruments", 0, MAX_COUNT); left > 0; left--) {
-            add(new InstrumentDefinition(
-                            in.getInt("instrument", 0, MAX_COUNT),
-                            in.getText("symbol", MAX_TEXT),
-                            loadAsset(in),
-                            loadAsset(in),
-                            in.getLong(),
-                            in.getLong()))
-                    .load(in);
-        }
-    }
-
-    private static void saveAsset(AssetDefinition asset, StateWriter out) {
-        out.putText(asset.symbol());
-        out.putLong(asset.decimals());
-    }
-
-    private static AssetDefinition loadAsset(StateReader in) {
-        return new AssetDefinition(in.getText("symbol", MAX_TEXT), in.getInt("decimals", 0, MAX_TEXT));
+    public void transfer(Snapshot snapshot) {
+        number = snapshot.number("number", number);
+        time = snapshot.number("time", time);
+        since = snapshot.number("since", since);
+        origin = snapshot.number("origin", origin);
+        snapshot.values("assets", assets, int.class, AssetDefinition.class);
+        snapshot.objects(
+                "instruments",
+                instruments.values(),
+                InstrumentDefinition.class,
+                RecordedBook::definition,
+                this::add,
+                book -> book.transfer(snapshot));
     }
 }

@@ -1,9 +1,8 @@
 package dev.bourse.marketdata.candle;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -150,30 +149,14 @@ public final class CandleRing {
         return found;
     }
 
-    /** Writes the candles, oldest first. */
-    public void save(StateWriter out) {
-        out.putLong(started);
-        out.putFlag(inProgress);
-        out.putLong(end);
-        out.putLong(size());
-        for (int position = size() - 1; position >= 0; position--) {
-            int at = at(started - 1 - position);
-            out.putLongs(fields, at, at + Candle.FIELDS);
-        }
-    }
-
-    /**
-     * Reads the candles that {@link #save} wrote. This ring must be empty. If there are more than fit, the newest are
-     * kept.
-     */
-    public void load(StateReader in) {
-        started = in.getLong();
-        inProgress = in.getFlag("whether a candle is in progress");
-        end = in.getLong();
-        int count = in.getInt("candles", 0, Integer.MAX_VALUE);
-        for (int position = count - 1; position >= 0; position--) {
-            int at = at(started - 1 - position);
-            in.getLongs(fields, at, at + Candle.FIELDS);
+    /** Saves or loads the candles. A smaller ring keeps the newest ones. */
+    public void transfer(Snapshot snapshot) {
+        started = snapshot.number("started", started);
+        inProgress = snapshot.flag("in progress", inProgress);
+        end = snapshot.number("end", end);
+        for (int left = snapshot.count("candles", size()); left > 0; left--) {
+            int at = at(started - left);
+            snapshot.numbers("candle", fields, at, at + Candle.FIELDS);
         }
     }
 

@@ -1,9 +1,8 @@
 package dev.bourse.marketdata.candle;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Map;
 
 /** The candles of one instrument, in one ring for each period. One thread. */
@@ -43,19 +42,11 @@ public final class Candles {
         nextEnd = rings[0].end();
     }
 
-    /** Writes all rings. */
-    public void save(StateWriter out) {
-        out.putLong(nextEnd);
+    /** Saves or loads the candles of all periods. */
+    public void transfer(Snapshot snapshot) {
+        nextEnd = snapshot.number("next end", nextEnd);
         for (CandleRing ring : rings) {
-            ring.save(out);
-        }
-    }
-
-    /** Reads the candles that {@link #save} wrote. These rings must be empty. */
-    public void load(StateReader in) {
-        nextEnd = in.getLong();
-        for (CandleRing ring : rings) {
-            ring.load(in);
+            ring.transfer(snapshot);
         }
     }
 

@@ -1,10 +1,8 @@
 package dev.bourse.marketdata.market;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 public final class BookHistory {
     /** Time between two books in microseconds. */
     public static final long STEP_MICROS = 1_000_000;
-
-    private static final int MAX_NUMBERS = 1 << 16;
 
     private final @Nullable BookSnapshot[] ring;
     private long count;
@@ -48,38 +44,12 @@ public final class BookHistory {
         return found.reversed();
     }
 
-    /** Writes the books, oldest first. */
-    void save(StateWriter out) {
-        long first = Math.max(0, count - ring.length);
-        out.putLong(count);
-        out.putLong(count - first);
-        for (long index = first; index < count; index++) {
-            BookSnapshot snapshot = Objects.requireNonNull(ring[(int) (index % ring.length)]);
-            out.putLong(snapshot.number());
-            out.putLong(snapshot.time());
-            out.putLong(snapshot.bids().length);
-            out.putLongs(snapshot.bids(), 0, snapshot.bids().length);
-            out.putLong(snapshot.asks().length);
-            out.putLongs(snapshot.asks(), 0, snapshot.asks().length);
+    void transfer(Snapshot snapshot) {
+        count = snapshot.number("count", count);
+        for (int left = snapshot.count("books", (int) Math.min(count, ring.length)); left > 0; left--) {
+            int at = (int) ((count - left) % ring.length);
+            ring[at] = snapshot.value("book", BookSnapshot.class, ring[at]);
         }
-    }
-
-    /**
-     * Reads the books that {@link #save} wrote. This history must be empty. If there are more than fit, the newest are
-     * kept.
-     */
-    void load(StateReader in) {
-        count = in.getLong();
-        for (long left = in.getInt("books", 0, Integer.MAX_VALUE); left > 0; left--) {
-            ring[(int) ((count - left) % ring.length)] =
-                    new BookSnapshot(in.getLong(), in.getLong(), levels(in), levels(in));
-        }
-    }
-
-    private static long[] levels(StateReader in) {
-        long[] levels = new long[in.getInt("numbers of levels", 0, MAX_NUMBERS)];
-        in.getLongs(levels, 0, levels.length);
-        return levels;
     }
 
     /** The time of the oldest book, or {@link Long#MAX_VALUE} if there is none. */

@@ -4,10 +4,9 @@ import dev.bourse.exchange.book.AuctionIndication;
 import dev.bourse.exchange.book.InstrumentDefinition;
 import dev.bourse.exchange.book.MarketBook;
 import dev.bourse.exchange.matching.LevelHash;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.ExchangeInstrument;
 import dev.bourse.market.bar.Period;
+import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.marketdata.candle.Candle;
 import dev.bourse.marketdata.candle.CandleRing;
 import dev.bourse.marketdata.candle.Candles;
@@ -132,32 +131,18 @@ public final class InstrumentMarket {
                 hashed);
     }
 
-    void save(StateWriter out) {
-        out.putLong(phase.ordinal());
-        out.putLong(referencePrice);
-        out.putLong(lastPrice);
-        out.putLong(number);
-        out.putLong(time);
-        out.putLong(stepEnd);
-        book.save(out);
-        candles.save(out);
-        trades.save(out);
-        day.save(out);
-        history.save(out);
-    }
-
-    void load(StateReader in) {
-        phase = TradingPhase.of(in.getInt("phase", 0, TradingPhase.VOLATILITY_AUCTION.ordinal()));
-        referencePrice = in.getLong();
-        lastPrice = in.getLong();
-        number = in.getLong();
-        time = in.getLong();
-        stepEnd = in.getLong();
-        book.load(in);
-        candles.load(in);
-        trades.load(in);
-        day.load(in);
-        history.load(in);
+    void transfer(Snapshot snapshot) {
+        phase = TradingPhase.of(snapshot.integer("phase", phase.ordinal(), 0, TradingPhase.values().length - 1));
+        referencePrice = snapshot.number("reference price", referencePrice);
+        lastPrice = snapshot.number("last price", lastPrice);
+        number = snapshot.number("number", number);
+        time = snapshot.number("time", time);
+        stepEnd = snapshot.number("step end", stepEnd);
+        book.transfer(snapshot);
+        candles.transfer(snapshot);
+        trades.transfer(snapshot);
+        day.transfer(snapshot);
+        history.transfer(snapshot);
     }
 
     /** Initialises the instrument from the exchange's state. Its orders are added to the book afterwards. */

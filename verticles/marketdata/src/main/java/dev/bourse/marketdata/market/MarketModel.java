@@ -2,11 +2,10 @@ package dev.bourse.marketdata.market;
 
 import dev.bourse.exchange.book.InstrumentDefinition;
 import dev.bourse.exchange.book.InstrumentDefinition.AssetDefinition;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.OutputDecoder;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -66,18 +65,24 @@ public final class MarketModel implements ExchangeModel {
     }
 
     @Override
-    public void save(StateWriter out) {
-        new MarketSerializer(this).save(out);
-    }
-
-    @Override
-    public void load(StateReader in) {
-        new MarketSerializer(this).load(in);
+    public void transfer(Snapshot snapshot) {
+        number = snapshot.number("number", number);
+        time = snapshot.number("time", time);
+        since = snapshot.number("since", since);
+        completeSince = snapshot.number("complete since", completeSince);
+        snapshot.values("assets", assets, int.class, AssetDefinition.class);
+        snapshot.objects(
+                "instruments",
+                all,
+                InstrumentDefinition.class,
+                InstrumentMarket::definition,
+                this::add,
+                market -> market.transfer(snapshot));
     }
 
     @Override
     public void seed(ExchangeState exchangeState) {
-        new MarketSerializer(this).seed(exchangeState);
+        new MarketSeed(this).seed(exchangeState);
     }
 
     /** The time of the last output in microseconds. */

@@ -1,7 +1,6 @@
 package dev.bourse.marketdata.trade;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.marketdata.candle.Sum128;
 import java.math.BigInteger;
 
@@ -60,29 +59,16 @@ public final class DayStatistics {
         turnover.set(0, 0);
     }
 
-    /** Writes the statistics. */
-    public void save(StateWriter out) {
-        out.putLong(open);
-        out.putLong(high);
-        out.putLong(low);
-        out.putLong(last);
-        out.putLong(previousClose);
-        out.putLong(volume);
-        out.putLong(trades);
-        out.putLong(turnover.high());
-        out.putLong(turnover.low());
-    }
-
-    /** Reads the statistics that {@link #save} wrote. */
-    public void load(StateReader in) {
-        open = in.getLong();
-        high = in.getLong();
-        low = in.getLong();
-        last = in.getLong();
-        previousClose = in.getLong();
-        volume = in.getLong();
-        trades = in.getLong();
-        turnover.set(in.getLong(), in.getLong());
+    /** Saves or loads the statistics. */
+    public void transfer(Snapshot snapshot) {
+        open = snapshot.number("open", open);
+        high = snapshot.number("high", high);
+        low = snapshot.number("low", low);
+        last = snapshot.number("last", last);
+        previousClose = snapshot.number("previous close", previousClose);
+        volume = snapshot.number("volume", volume);
+        trades = snapshot.number("trades", trades);
+        turnover.set(snapshot.number("turnover", turnover.high()), snapshot.number("turnover", turnover.low()));
     }
 
     /** Sets the last price, if nothing else is known. */

@@ -1,7 +1,6 @@
 package dev.bourse.marketdata.trade;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.marketdata.trade.Trade.Aggressor;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,24 +100,12 @@ public final class TradeRing {
         return low;
     }
 
-    /** Writes the trades, oldest first. */
-    public void save(StateWriter out) {
-        out.putLong(count);
-        out.putLong(count - oldest());
-        for (long index = oldest(); index < count; index++) {
-            out.putLongs(fields, at(index), at(index) + FIELDS);
-        }
-    }
-
-    /**
-     * Reads the trades that {@link #save} wrote. This ring must be empty. If there are more than fit, the newest are
-     * kept.
-     */
-    public void load(StateReader in) {
-        count = in.getLong();
-        for (long left = in.getInt("trades", 0, Integer.MAX_VALUE); left > 0; left--) {
+    /** Saves or loads the trades. A smaller ring keeps the newest ones. */
+    public void transfer(Snapshot snapshot) {
+        count = snapshot.number("count", count);
+        for (int left = snapshot.count("trades", (int) (count - oldest())); left > 0; left--) {
             int at = at(count - left);
-            in.getLongs(fields, at, at + FIELDS);
+            snapshot.numbers("trade", fields, at, at + FIELDS);
         }
     }
 

@@ -98,7 +98,7 @@ class MarketSnapshotTest {
     private static byte[] save(MarketModel market) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         SnapshotWriter out = new SnapshotWriter((block, length) -> bytes.write(block, 0, length));
-        market.save(out);
+        market.transfer(out);
         out.finish();
         return bytes.toByteArray();
     }
@@ -107,7 +107,7 @@ class MarketSnapshotTest {
         ByteArrayInputStream in = new ByteArrayInputStream(bytes);
         SnapshotReader reader = new SnapshotReader((into, length) -> in.readNBytes(into, 0, length));
         MarketModel market = market();
-        market.load(reader);
+        market.transfer(reader);
         reader.finish();
         return market;
     }

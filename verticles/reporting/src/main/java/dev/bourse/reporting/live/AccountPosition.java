@@ -1,7 +1,7 @@
 package dev.bourse.reporting.live;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
+import java.util.List;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /** The holdings and open buy orders of an account. Changed only by {@link Replica}. Used by one thread. */
@@ -42,29 +42,11 @@ final class AccountPosition {
         openOrders += count;
     }
 
-    void save(StateWriter out) {
-        out.putLong(openOrders);
-        save(owned, out);
-        save(openBuyLots, out);
-    }
-
-    void load(StateReader in) {
-        openOrders = in.getInt("open orders", 0, Integer.MAX_VALUE);
-        load(owned, in);
-        load(openBuyLots, in);
-    }
-
-    private static void save(Int2ObjectHashMap<long[]> table, StateWriter out) {
-        out.putLong(table.size());
-        table.forEachInt((key, cell) -> {
-            out.putLong(key);
-            out.putLong(cell[0]);
-        });
-    }
-
-    private static void load(Int2ObjectHashMap<long[]> table, StateReader in) {
-        for (int left = in.getInt("entries", 0, Integer.MAX_VALUE); left > 0; left--) {
-            cell(table, in.getInt("key", 0, Integer.MAX_VALUE))[0] = in.getLong();
+    void transfer(Snapshot snapshot) {
+        openOrders = snapshot.count("open orders", openOrders);
+        for (Int2ObjectHashMap<long[]> table : List.of(owned, openBuyLots)) {
+            snapshot.objects(
+                    "amounts", table, int.class, key -> new long[1], cell -> snapshot.numbers("amount", cell, 0, 1));
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.bourse.reporting.live;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.math.BigInteger;
 
 /** An exact sum that may exceed the range of a long. Used by one thread. */
@@ -25,13 +24,8 @@ final class ExactSum {
         rest = 0;
     }
 
-    void save(StateWriter out) {
-        out.putNumber(value());
-    }
-
-    void load(StateReader in) {
-        folded = in.getNumber("sum");
-        rest = 0;
+    void transfer(Snapshot snapshot) {
+        folded = snapshot.value("sum", value()).subtract(BigInteger.valueOf(snapshot.isLoading() ? 0 : rest));
     }
 
     BigInteger value() {

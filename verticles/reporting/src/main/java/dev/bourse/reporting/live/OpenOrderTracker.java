@@ -1,9 +1,8 @@
 package dev.bourse.reporting.live;
 
 import dev.bourse.exchange.protocol.Side;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.ExchangeOrder;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.function.IntFunction;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
@@ -21,28 +20,14 @@ final class OpenOrderTracker {
         return open.size();
     }
 
-    void save(StateWriter out) {
-        out.putLong(open.size());
-        open.forEachLong((id, order) -> {
-            out.putLong(id);
-            out.putLong(order.account);
-            out.putLong(order.instrument);
-            out.putFlag(order.buy);
-            out.putLong(order.remaining);
-        });
-    }
-
-    /** Reads only the orders. The saved accounts already include their lots. */
-    void load(StateReader in) {
-        for (int left = in.getInt("open orders", 0, Integer.MAX_VALUE); left > 0; left--) {
-            open.put(
-                    in.getLong(),
-                    new OpenOrder(
-                            in.getInt("account", 0, Integer.MAX_VALUE),
-                            in.getInt("instrument", 0, Integer.MAX_VALUE),
-                            in.getFlag("buys"),
-                            in.getLong()));
-        }
+    /** Transfers only the orders, because the accounts already include their lots. */
+    void transfer(Snapshot snapshot) {
+        snapshot.objects(
+                "open orders",
+                open,
+                long.class,
+                id -> new OpenOrder(0, 0, false, 0),
+                order -> order.transfer(snapshot));
     }
 
     void seed(ExchangeOrder of) {

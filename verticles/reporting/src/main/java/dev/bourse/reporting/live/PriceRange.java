@@ -1,7 +1,6 @@
 package dev.bourse.reporting.live;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
 
 /**
@@ -37,16 +36,10 @@ final class PriceRange {
         }
     }
 
-    void save(StateWriter out) {
-        out.putLongs(minute, 0, MINUTES);
-        out.putLongs(low, 0, MINUTES);
-        out.putLongs(high, 0, MINUTES);
-    }
-
-    void load(StateReader in) {
-        in.getLongs(minute, 0, MINUTES);
-        in.getLongs(low, 0, MINUTES);
-        in.getLongs(high, 0, MINUTES);
+    void transfer(Snapshot snapshot) {
+        snapshot.numbers("minute", minute, 0, MINUTES);
+        snapshot.numbers("low", low, 0, MINUTES);
+        snapshot.numbers("high", high, 0, MINUTES);
     }
 
     /**

@@ -12,12 +12,11 @@ import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TransferChangedDecoder;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.exchange.state.OutputListener;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -62,18 +61,27 @@ public final class Replica implements ExchangeModel, OutputListener {
     }
 
     @Override
-    public void save(StateWriter out) {
-        new ReplicaSnapshot(this).save(out);
-    }
-
-    @Override
-    public void load(StateReader in) {
-        new ReplicaSnapshot(this).load(in);
+    public void transfer(Snapshot snapshot) {
+        number = snapshot.number("number", number);
+        time = snapshot.number("time", time);
+        since = snapshot.number("since", since);
+        snapshot.values("assets", assets.values(), ReplicaAsset.class, asset -> assets.put(asset.id(), asset));
+        snapshot.storeAsNumber(ReplicaAsset.class, ReplicaAsset::id, id -> assets.get((int) id));
+        snapshot.objects(
+                "instruments",
+                instruments.values(),
+                ReplicaInstrument.Listing.class,
+                ReplicaInstrument::listing,
+                listing -> instruments.computeIfAbsent(listing.id(), id -> listing.instrument()),
+                instrument -> instrument.transfer(snapshot));
+        snapshot.objects(
+                "accounts", accounts, int.class, id -> new AccountPosition(), account -> account.transfer(snapshot));
+        orders.transfer(snapshot);
     }
 
     @Override
     public void seed(ExchangeState exchangeState) {
-        new ReplicaSnapshot(this).seed(exchangeState);
+        new ReplicaSeed(this).seed(exchangeState);
     }
 
     /** The time of the last output, microseconds since 1970. */

@@ -1,7 +1,6 @@
 package dev.bourse.reporting.live;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.math.BigInteger;
 
 /** An instrument with its trades, turnover and price range. Changed only by {@link Replica}. Used by one thread. */
@@ -49,33 +48,27 @@ final class ReplicaInstrument {
         }
     }
 
-    void save(StateWriter out) {
-        out.putLong(id);
-        out.putText(symbol);
-        out.putLong(base.id());
-        out.putLong(quote.id());
-        out.putLong(lotBaseUnits);
-        out.putLong(tickQuoteUnits);
-        out.putLong(price);
-        out.putLong(trades);
-        out.putLong(tradesOfDay);
-        range.save(out);
-        turnover.save(out);
-        turnoverOfDay.save(out);
-        lots.save(out);
-        lotsOfDay.save(out);
+    /** What never changes after an instrument was listed. */
+    record Listing(
+            int id, String symbol, ReplicaAsset base, ReplicaAsset quote, long lotBaseUnits, long tickQuoteUnits) {
+        ReplicaInstrument instrument() {
+            return new ReplicaInstrument(id, symbol, base, quote, lotBaseUnits, tickQuoteUnits);
+        }
     }
 
-    /** Reads the fields after the definition of the instrument. */
-    void load(StateReader in) {
-        price = in.getLong();
-        trades = in.getLong();
-        tradesOfDay = in.getLong();
-        range.load(in);
-        turnover.load(in);
-        turnoverOfDay.load(in);
-        lots.load(in);
-        lotsOfDay.load(in);
+    Listing listing() {
+        return new Listing(id, symbol, base, quote, lotBaseUnits, tickQuoteUnits);
+    }
+
+    void transfer(Snapshot snapshot) {
+        price = snapshot.number("price", price);
+        trades = snapshot.number("trades", trades);
+        tradesOfDay = snapshot.number("trades of day", tradesOfDay);
+        range.transfer(snapshot);
+        turnover.transfer(snapshot);
+        turnoverOfDay.transfer(snapshot);
+        lots.transfer(snapshot);
+        lotsOfDay.transfer(snapshot);
     }
 
     void endDay() {

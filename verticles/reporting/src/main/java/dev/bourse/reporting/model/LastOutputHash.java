@@ -23,7 +23,7 @@ final class LastOutputHash {
     static long of(DirectBuffer buffer, int offset, int length) {
         StateHash hash = new StateHash();
         for (int place = 0; place < length; place++) {
-            hash.putLong(buffer.getByte(offset + place));
+            hash.number("byte", buffer.getByte(offset + place));
         }
         return hash.value();
     }

@@ -16,12 +16,11 @@ import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TransferChangedDecoder;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.exchange.state.OutputListener;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -93,15 +92,8 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
         return full;
     }
 
-    /** Never called, because the database has the state. */
     @Override
-    public void save(StateWriter out) {
-        throw new UnsupportedOperationException("the state is in the database");
-    }
-
-    /** Never called, because the database has the state. */
-    @Override
-    public void load(StateReader in) {
+    public void transfer(Snapshot snapshot) {
         throw new UnsupportedOperationException("the state is in the database");
     }
 

@@ -115,7 +115,7 @@ class ReplicaSnapshotTest {
     private static byte[] save(Replica replica) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         SnapshotWriter out = new SnapshotWriter((block, length) -> bytes.write(block, 0, length));
-        replica.save(out);
+        replica.transfer(out);
         out.finish();
         return bytes.toByteArray();
     }
@@ -124,7 +124,7 @@ class ReplicaSnapshotTest {
         ByteArrayInputStream in = new ByteArrayInputStream(bytes);
         SnapshotReader reader = new SnapshotReader((into, length) -> in.readNBytes(into, 0, length));
         Replica replica = new Replica();
-        replica.load(reader);
+        replica.transfer(reader);
         reader.finish();
         return replica;
     }

@@ -1,5 +1,6 @@
 package dev.bourse.exchange.book;
 
+import dev.bourse.market.snapshot.Snapshot;
 import org.jspecify.annotations.Nullable;
 
 /** An order in the book, linked to its neighbours in the queue at its price. */
@@ -20,4 +21,11 @@ final class BookOrder {
 
     @Nullable
     BookOrder after;
+
+    void transfer(Snapshot snapshot) {
+        orderId = snapshot.number("order id", orderId);
+        price = snapshot.number("price", price);
+        displayed = snapshot.number("displayed", displayed);
+        hidden = snapshot.number("hidden", hidden);
+    }
 }

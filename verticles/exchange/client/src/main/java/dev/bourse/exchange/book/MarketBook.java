@@ -1,7 +1,6 @@
 package dev.bourse.exchange.book;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -152,27 +151,23 @@ public final class MarketBook {
         }
     }
 
-    /** Writes all orders by level, oldest first. */
-    public void save(StateWriter out) {
+    /** Saves all orders by level, oldest first, or loads them into an empty book. */
+    public void transfer(Snapshot snapshot) {
         for (boolean buy : SIDES) {
             BookSide side = side(buy);
-            out.putLong(side.orders());
-            for (int position = 0; position < side.count(); position++) {
-                for (BookOrder order = side.at(position).head; order != null; order = order.after) {
-                    out.putLong(order.orderId);
-                    out.putLong(order.price);
-                    out.putLong(order.displayed);
-                    out.putLong(order.hidden);
+            int count = snapshot.count("orders of a side", side.orders());
+            if (snapshot.isLoading()) {
+                BookOrder order = new BookOrder();
+                for (int i = 0; i < count; i++) {
+                    order.transfer(snapshot);
+                    add(order.orderId, buy, order.price, order.displayed, order.hidden);
                 }
-            }
-        }
-    }
-
-    /** Reads the orders that {@link #save} wrote. This book must be empty. */
-    public void load(StateReader in) {
-        for (boolean buy : SIDES) {
-            for (int left = in.getInt("orders of a side", 0, Integer.MAX_VALUE); left > 0; left--) {
-                add(in.getLong(), buy, in.getLong(), in.getLong(), in.getLong());
+            } else {
+                for (int position = 0; position < side.count(); position++) {
+                    for (BookOrder order = side.at(position).head; order != null; order = order.after) {
+                        order.transfer(snapshot);
+                    }
+                }
             }
         }
     }

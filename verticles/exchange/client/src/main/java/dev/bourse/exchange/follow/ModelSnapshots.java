@@ -1,9 +1,9 @@
 package dev.bourse.exchange.follow;
 
 import dev.bourse.exchange.output.LastOutput;
-import dev.bourse.exchange.snapshot.SnapshotException;
 import dev.bourse.exchange.snapshot.SnapshotWriter;
 import dev.bourse.exchange.state.ExchangeModel;
+import dev.bourse.market.snapshot.SnapshotException;
 import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.platform.telemetry.Telemetry;
 import java.io.IOException;
@@ -180,8 +180,8 @@ public final class ModelSnapshots {
         try {
             SnapshotBuffer snapshot = new SnapshotBuffer();
             SnapshotWriter writer = new SnapshotWriter(snapshot);
-            head.write(writer);
-            model.save(writer);
+            writer.value("head", head);
+            model.transfer(writer);
             writer.finish();
             return snapshot;
         } finally {

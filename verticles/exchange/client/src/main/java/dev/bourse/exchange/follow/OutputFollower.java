@@ -13,8 +13,8 @@ public interface OutputFollower extends NumberedOutputConsumer {
      * Called before the first output, and again if the outputs continue at another start. The follower discards its old
      * model and fills a new one.
      *
-     * @throws dev.bourse.exchange.snapshot.SnapshotException if {@link ModelStart#fill} throws it. Another start is
-     *     then tried
+     * @throws dev.bourse.market.snapshot.SnapshotException if {@link ModelStart#fill} throws it. Another start is then
+     *     tried
      */
     void begin(ModelStart start);
 }

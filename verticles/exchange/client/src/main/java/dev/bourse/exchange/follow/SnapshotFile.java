@@ -1,10 +1,10 @@
 package dev.bourse.exchange.follow;
 
 import dev.bourse.exchange.output.LastOutput;
-import dev.bourse.exchange.snapshot.SnapshotException;
 import dev.bourse.exchange.snapshot.SnapshotReader;
 import dev.bourse.exchange.snapshot.SnapshotWriter;
 import dev.bourse.exchange.state.ExchangeModel;
+import dev.bourse.market.snapshot.SnapshotException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +25,6 @@ import org.agrona.DirectBuffer;
  */
 record SnapshotFile(Path path, Head head) {
     private static final int BUFFER = 1 << 17;
-    private static final int MAX_KIND_LENGTH = 40;
 
     /**
      * The beginning of the file.
@@ -36,19 +35,8 @@ record SnapshotFile(Path path, Head head) {
      * @param checksum checksum of that output's bytes
      */
     record Head(String kind, int layout, long number, long checksum) {
-        void write(SnapshotWriter writer) {
-            writer.putText(kind);
-            writer.putLong(layout);
-            writer.putLong(number);
-            writer.putLong(checksum);
-        }
-
         static Head read(SnapshotReader reader) {
-            return new Head(
-                    reader.getText("the kind of the model", MAX_KIND_LENGTH),
-                    reader.getInt("the version of the model's layout", 0, Integer.MAX_VALUE),
-                    reader.getLong(),
-                    reader.getLong());
+            return reader.value("head", Head.class, null);
         }
     }
 
@@ -88,7 +76,7 @@ record SnapshotFile(Path path, Head head) {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(path), BUFFER)) {
             SnapshotReader reader = new SnapshotReader((into, length) -> fill(in, into, length));
             Head.read(reader);
-            fresh.load(reader);
+            fresh.transfer(reader);
             reader.finish();
         } catch (IOException unreadable) {
             throw new SnapshotException("cannot read the file: " + unreadable);

@@ -1,9 +1,9 @@
 package dev.bourse.exchange.output;
 
 import dev.bourse.exchange.session.SequencedExchange;
-import dev.bourse.exchange.snapshot.SnapshotException;
 import dev.bourse.exchange.snapshot.SnapshotReader;
 import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.market.snapshot.SnapshotException;
 import io.aeron.Aeron;
 import io.aeron.FragmentAssembler;
 import io.aeron.archive.client.AeronArchive;
@@ -146,13 +146,13 @@ public final class NodeSnapshots {
 
     /** Returns the second number of a state, after the version of its format. */
     private static long numberOf(SnapshotReader reader) {
-        reader.getLong();
-        return reader.getLong();
+        reader.number("version of the state", 0);
+        return reader.number("output number", 0);
     }
 
     private static ExchangeState load(SnapshotReader reader) {
         SequencedExchange exchange = new SequencedExchange(EXPECTED_ORDERS, new IgnoringListener());
-        exchange.load(reader);
+        exchange.transfer(reader);
         reader.finish();
         return exchange.view().exchangeState();
     }

@@ -8,8 +8,6 @@ import dev.bourse.exchange.protocol.KycChangedDecoder;
 import dev.bourse.exchange.protocol.TransferChangedDecoder;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.ExchangeAccount;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
@@ -18,6 +16,7 @@ import dev.bourse.exchange.state.ExchangeTransfer;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.exchange.state.OutputListener;
 import dev.bourse.exchange.state.TransferTerms;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -30,10 +29,7 @@ import org.agrona.DirectBuffer;
  */
 public final class OpenRequests implements ExchangeModel {
     /** Version of the format of {@link #save}. Increase it with every change of the format. */
-    public static final int LAYOUT = 1;
-
-    private static final int MAX_TEXT_LENGTH = 64;
-    private static final int MAX = Integer.MAX_VALUE;
+    public static final int LAYOUT = 2;
 
     private final TreeMap<Long, ServiceRequest.Payment> payments = new TreeMap<>();
     private final TreeMap<Integer, ServiceRequest.IdentityCheck> checks = new TreeMap<>();
@@ -92,54 +88,25 @@ public final class OpenRequests implements ExchangeModel {
     }
 
     @Override
-    public void save(StateWriter out) {
-        out.putLong(number);
-        out.putLong(since);
-        out.putLong(payments.size());
-        payments.values().forEach(payment -> save(payment.transfer(), out));
-        out.putLong(checks.size());
-        checks.values().forEach(check -> {
-            out.putLong(check.account());
-            out.putLong(check.id());
-        });
-        out.putLong(killed.size());
-        killed.forEach(out::putLong);
+    public void transfer(Snapshot snapshot) {
+        number = snapshot.number("number", number);
+        since = snapshot.number("since", since);
+        snapshot.values(
+                "payments",
+                payments.values().stream().map(ServiceRequest.Payment::transfer).toList(),
+                ExchangeTransfer.class,
+                this::set);
+        snapshot.values(
+                "identity checks",
+                checks.values().stream()
+                        .map(check -> new Check(check.account(), check.id()))
+                        .toList(),
+                Check.class,
+                check -> check(check.account(), Kyc.PENDING, check.id()));
+        snapshot.values("accounts with a kill switch", killed, int.class, account -> setKilled(account, true));
     }
 
-    @Override
-    public void load(StateReader in) {
-        number = in.getLong();
-        since = in.getLong();
-        for (int left = in.getInt("payments", 0, MAX); left > 0; left--) {
-            set(transfer(in));
-        }
-        for (int left = in.getInt("identity checks", 0, MAX); left > 0; left--) {
-            check(in.getInt("account", 0, MAX), Kyc.PENDING, in.getLong());
-        }
-        for (int left = in.getInt("accounts with a kill switch", 0, MAX); left > 0; left--) {
-            setKilled(in.getInt("account", 0, MAX), true);
-        }
-    }
-
-    private static void save(ExchangeTransfer transfer, StateWriter out) {
-        out.putLong(transfer.id());
-        out.putLong(transfer.account());
-        out.putText(transfer.reference());
-        out.putLong(transfer.terms().type().value());
-        out.putLong(transfer.terms().asset());
-        out.putLong(transfer.terms().amount());
-        out.putLong(transfer.requestTime());
-        out.putLong(transfer.changeTime());
-    }
-
-    private static ExchangeTransfer transfer(StateReader in) {
-        long id = in.getLong();
-        int account = in.getInt("account", 0, MAX);
-        String reference = in.getText("reference", MAX_TEXT_LENGTH);
-        TransferType type = TransferType.get((short) in.getInt("type", 1, 2));
-        TransferTerms terms = new TransferTerms(type, in.getInt("asset", 0, MAX), in.getLong(), 0);
-        return new ExchangeTransfer(id, account, reference, terms, TransferState.APPROVED, in.getLong(), in.getLong());
-    }
+    private record Check(int account, long id) {}
 
     private void set(ExchangeTransfer transfer) {
         if (transfer.state() == TransferState.APPROVED) {

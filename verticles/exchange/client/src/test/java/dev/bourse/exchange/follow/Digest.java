@@ -1,10 +1,9 @@
 package dev.bourse.exchange.follow;
 
 import dev.bourse.exchange.output.LastOutput;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.market.snapshot.Snapshot;
 import org.agrona.DirectBuffer;
 
 /** A small model that counts the outputs and has a hash of all of them. */
@@ -19,15 +18,9 @@ public class Digest implements ExchangeModel {
     }
 
     @Override
-    public void save(StateWriter out) {
-        out.putLong(number);
-        out.putLong(hash);
-    }
-
-    @Override
-    public void load(StateReader in) {
-        number = in.getLong();
-        hash = in.getLong();
+    public void transfer(Snapshot snapshot) {
+        number = snapshot.number("number", number);
+        hash = snapshot.number("hash", hash);
     }
 
     @Override

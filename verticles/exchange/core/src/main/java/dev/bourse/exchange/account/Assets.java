@@ -1,8 +1,7 @@
 package dev.bourse.exchange.account;
 
 import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 
 /**
  * The assets that accounts own and instruments trade. Each asset has a symbol of 16 ASCII characters in two longs, the
@@ -92,13 +91,8 @@ public final class Assets {
         records.set(records.find(assetId), APPROVAL_LIMIT, amount);
     }
 
-    /** Writes all assets. */
-    public void save(StateWriter out) {
-        records.save(out);
-    }
-
-    /** Replaces all assets with saved ones. */
-    public void load(StateReader in) {
-        records.load(in);
+    /** Saves or loads all assets. */
+    public void transfer(Snapshot snapshot) {
+        records.transfer(snapshot);
     }
 }

@@ -1,7 +1,6 @@
 package dev.bourse.exchange.account;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 
 /**
  * The sums of the trades that block accounts have not allocated yet, by account, instrument and side. Not thread-safe.
@@ -63,14 +62,9 @@ public final class BlockTrades {
         }
     }
 
-    /** Writes all sums. */
-    public void save(StateWriter out) {
-        records.save(out);
-    }
-
-    /** Replaces all sums with saved ones. */
-    public void load(StateReader in) {
-        records.load(in);
+    /** Saves or loads all sums. */
+    public void transfer(Snapshot snapshot) {
+        records.transfer(snapshot);
     }
 
     private long get(long key, int field) {

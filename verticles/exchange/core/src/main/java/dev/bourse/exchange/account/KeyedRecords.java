@@ -1,7 +1,6 @@
 package dev.bourse.exchange.account;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
 
 /**
@@ -77,23 +76,18 @@ final class KeyedRecords {
         fields[at(record) + field] += change;
     }
 
-    /** Writes all records. */
-    void save(StateWriter out) {
-        out.putLong(count);
-        for (int record = 0; record < count; record++) {
-            out.putLongs(fields, at(record), at(record) + width);
-        }
-    }
-
-    /** Replaces all records with saved ones. */
-    void load(StateReader in) {
-        count = in.getInt("records", 0, Integer.MAX_VALUE / stride / 2);
+    void transfer(Snapshot snapshot) {
+        count = snapshot.integer("records", count, 0, Integer.MAX_VALUE / stride / 2);
         int capacity = Math.max(MIN_CAPACITY, Integer.highestOneBit(Math.max(1, count - 1)) << 1);
-        fields = new long[capacity * stride + FIRST];
-        for (int record = 0; record < count; record++) {
-            in.getLongs(fields, at(record), at(record) + width);
+        if (snapshot.isLoading()) {
+            fields = new long[capacity * stride + FIRST];
         }
-        index(2 * capacity);
+        for (int record = 0; record < count; record++) {
+            snapshot.numbers("record", fields, at(record), at(record) + width);
+        }
+        if (snapshot.isLoading()) {
+            index(2 * capacity);
+        }
     }
 
     private int add(long key) {

@@ -1,7 +1,6 @@
 package dev.bourse.exchange.account;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
 import java.util.function.LongPredicate;
 
@@ -203,31 +202,31 @@ public final class Ledger {
         return words[account] + words[account + HOLDING];
     }
 
-    /** Writes all records. */
-    public void save(StateWriter out) {
-        out.putLong(end);
-        out.putLongs(words, FIRST, end);
+    /** Saves or loads all records. */
+    public void transfer(Snapshot snapshot) {
+        end = snapshot.integer("end of the ledger", end, FIRST, Integer.MAX_VALUE - ACCOUNT);
+        if (snapshot.isLoading()) {
+            words = new long[capacity(end)];
+        }
+        snapshot.numbers("ledger", words, FIRST, end);
+        if (snapshot.isLoading()) {
+            reindex();
+        }
     }
 
-    /** Replaces all records with saved ones. */
-    public void load(StateReader in) {
-        int saved = in.getInt("end of the ledger", FIRST, Integer.MAX_VALUE - ACCOUNT);
-        end = FIRST;
+    private void reindex() {
         accounts = new int[MIN_CAPACITY];
         accountEnd = 0;
         accountCount = 0;
         buckets = new int[MIN_CAPACITY];
         holdings = 0;
-        words = new long[capacity(saved)];
-        in.getLongs(words, FIRST, saved);
-        end = saved;
-        for (int at = FIRST; at < end; at += words[at] < 0 ? ACCOUNT : HOLDING) {
-            if (words[at] < 0) {
+        visit((at, isAccount) -> {
+            if (isAccount) {
                 register((int) (words[at] >>> Integer.SIZE) & MAX_ACCOUNT_ID, at);
-            } else if (words[at] > 0) {
+            } else {
                 index(words[at], at);
             }
-        }
+        });
     }
 
     private int allocate(int length) {

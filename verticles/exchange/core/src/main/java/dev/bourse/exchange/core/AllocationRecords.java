@@ -1,9 +1,8 @@
 package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.protocol.AllocationState;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.Allocation;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -79,12 +78,8 @@ final class AllocationRecords {
                 .toList();
     }
 
-    void save(StateWriter out) {
-        references.save(out);
-    }
-
-    void load(StateReader in) {
-        references.load(in);
+    void transfer(Snapshot snapshot) {
+        references.transfer(snapshot);
     }
 
     private void read(int entry, AllocationRecord into) {

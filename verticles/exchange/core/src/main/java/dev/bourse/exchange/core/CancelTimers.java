@@ -3,8 +3,8 @@ package dev.bourse.exchange.core;
 import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.SetCancelTimerDecoder;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
+import java.util.List;
 import java.util.Objects;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -34,6 +34,8 @@ final class CancelTimers {
             this.connectionId = connectionId;
         }
     }
+
+    private record Saved(long id, int accountId, long connectionId, long time) {}
 
     private final CoreState state;
     private final MassCancels massCancels;
@@ -101,23 +103,18 @@ final class CancelTimers {
         }
     }
 
-    void save(StateWriter out) {
-        out.putLong(queue.size());
-        for (Timer timer : queue.byId()) {
-            out.putLong(timer.id);
-            out.putLong(timer.accountId);
-            out.putLong(timer.connectionId);
-            out.putLong(timer.key);
+    void transfer(Snapshot snapshot) {
+        if (snapshot.isLoading()) {
+            queue.byId().forEach(this::remove);
         }
-    }
-
-    void load(StateReader in) {
-        queue.byId().forEach(this::remove);
-        int count = in.getInt("cancel timers", 0, Integer.MAX_VALUE);
-        for (int i = 0; i < count; i++) {
-            Timer timer = add(in.getLong(), in.getInt("account", 0, Ledger.MAX_ACCOUNT_ID), in.getLong());
-            queue.put(timer, in.getLong());
-        }
+        List<Saved> timers = queue.byId().stream()
+                .map(timer -> new Saved(timer.id, timer.accountId, timer.connectionId, timer.key))
+                .toList();
+        snapshot.values(
+                "cancel timers",
+                timers,
+                Saved.class,
+                timer -> queue.put(add(timer.id(), timer.accountId(), timer.connectionId()), timer.time()));
     }
 
     private RejectReason checkRoom(int accountId) {

@@ -1,8 +1,8 @@
 package dev.bourse.exchange.core;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
+import org.agrona.BitUtil;
 
 /**
  * The ids that accounts chose for their orders or transfers. The table knows the ids of all open orders, and a minimum
@@ -168,33 +168,23 @@ final class ClientIds {
         return Math.max(0, orders[index.guess(hash)] - 1);
     }
 
-    void save(StateWriter out) {
-        out.putLong(seed);
-        out.putLong(end);
-        out.putLong(oldest);
-        out.putLongs(words, 0, end * width);
-        out.putInts(orders, 0, end);
-    }
-
-    void load(StateReader in) {
-        seed = in.getLong();
-        end = in.getInt("ids", 0, ClientIdIndex.MAX_ENTRY);
-        oldest = in.getInt("oldest id", 0, end);
-        words = new long[0];
-        slots = new int[0];
-        orders = new int[0];
-        int capacity = MIN_CAPACITY;
-        while (capacity < end) {
-            capacity *= 2;
+    void transfer(Snapshot snapshot) {
+        seed = snapshot.number("seed", seed);
+        end = snapshot.integer("ids", end, 0, ClientIdIndex.MAX_ENTRY);
+        oldest = snapshot.integer("oldest id", oldest, 0, end);
+        if (snapshot.isLoading()) {
+            words = new long[0];
+            orders = new int[0];
+            resize(Math.max(MIN_CAPACITY, BitUtil.findNextPositivePowerOfTwo(end)));
         }
-        resize(capacity);
-        in.getLongs(words, 0, end * width);
-        in.getInts(orders, 0, end);
-        open = 0;
-        for (int entry = 0; entry < end; entry++) {
-            open += orders[entry] == CLOSED ? 0 : 1;
+        snapshot.numbers("id", words, 0, end * width);
+        snapshot.integers("order of an id", orders, 0, end);
+        if (snapshot.isLoading()) {
+            open = (int) Arrays.stream(orders, 0, end)
+                    .filter(order -> order != CLOSED)
+                    .count();
+            reindex();
         }
-        reindex();
     }
 
     /** Returns a new entry, or the oldest one that is no longer needed. */

@@ -1,10 +1,9 @@
 package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.order.OptionFields;
-import dev.bourse.exchange.order.OrderOptions;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Objects;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
@@ -98,33 +97,24 @@ final class ContingentOrders {
         }
     }
 
-    void save(StateWriter out) {
-        out.putLong(count());
-        for (int number : byNumber.keySet().stream().sorted().toList()) {
-            ContingentOrder order = get(number);
-            out.putLong(number);
-            order.options.build().save(out);
-            out.putLong(order.exitId);
-            if (order.isQueued()) {
-                out.putLong(order.key);
-            }
+    /** The records and instruments of the orders must be loaded before. */
+    void transfer(Snapshot snapshot, Instruments instruments) {
+        if (snapshot.isLoading()) {
+            byNumber.clear();
         }
-    }
-
-    /** Replaces the orders with saved ones. Their records and instruments must be loaded before. */
-    void load(StateReader in, Instruments instruments) {
-        byNumber.clear();
-        int count = in.getInt("orders with options", 0, records.count());
-        for (int i = 0; i < count; i++) {
-            int number = in.getInt("number of an order", 0, records.end() - 1);
+        List<Integer> numbers = byNumber.keySet().stream().sorted().toList();
+        snapshot.objects("orders with options", numbers, int.class, number -> number, number -> number, number -> {
             CoreInstrument instrument = instruments.get(records.instrumentId(number));
-            ContingentOrder order = add(instrument, number);
-            order.options.set(OrderOptions.load(in));
-            order.exitId = in.getLong();
+            ContingentOrder order = snapshot.isLoading() ? add(instrument, number) : get(number);
+            order.options.set(order.options.build().transfer(snapshot));
+            order.exitId = snapshot.number("exit order", order.exitId);
             if (order.options.isOco() || order.options.isTrailing()) {
-                instrument.triggers().queueOf(order).put(order, in.getLong());
+                long price = snapshot.number("awaited price", order.key);
+                if (snapshot.isLoading()) {
+                    instrument.triggers().queueOf(order).put(order, price);
+                }
             }
-        }
+        });
     }
 
     private ContingentOrder add(CoreInstrument instrument, int number) {

@@ -1,10 +1,16 @@
 package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.matching.BookImage;
 import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.matching.OrderImage;
+import dev.bourse.exchange.matching.OrderVisitor;
 import dev.bourse.exchange.matching.Phase;
+import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.risk.InstrumentLimits;
+import dev.bourse.market.snapshot.Snapshot;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * class converts them into units of the two assets.
  */
 final class CoreInstrument {
+    private static final int NO_PHASE = Phase.values().length;
+
     final int id;
     /** The market whose trading days the instrument follows. */
     final int marketId;
@@ -50,7 +58,8 @@ final class CoreInstrument {
     /** Null until the first order with options, so that plain orders only pay for one comparison. */
     private @Nullable PriceTriggers triggers;
 
-    CoreInstrument(
+    /** What never changes after an instrument was listed. The instrument has copies, which save orders an access. */
+    record Listing(
             int id,
             int marketId,
             int baseAssetId,
@@ -58,21 +67,25 @@ final class CoreInstrument {
             long lotBaseUnits,
             long tickQuoteUnits,
             long symbolFirst,
-            long symbolLast,
-            OrderBook book,
-            int feeBalance,
-            int holding) {
-        this.id = id;
-        this.marketId = marketId;
-        this.baseAssetId = baseAssetId;
-        this.quoteAssetId = quoteAssetId;
-        this.lotBaseUnits = lotBaseUnits;
-        this.tickQuoteUnits = tickQuoteUnits;
-        this.symbolFirst = symbolFirst;
-        this.symbolLast = symbolLast;
+            long symbolLast) {}
+
+    CoreInstrument(Listing listing, OrderBook book, int feeBalance, int holding) {
+        id = listing.id();
+        marketId = listing.marketId();
+        baseAssetId = listing.baseAssetId();
+        quoteAssetId = listing.quoteAssetId();
+        lotBaseUnits = listing.lotBaseUnits();
+        tickQuoteUnits = listing.tickQuoteUnits();
+        symbolFirst = listing.symbolFirst();
+        symbolLast = listing.symbolLast();
         this.book = book;
         this.feeBalance = feeBalance;
         this.holding = holding;
+    }
+
+    Listing listing() {
+        return new Listing(
+                id, marketId, baseAssetId, quoteAssetId, lotBaseUnits, tickQuoteUnits, symbolFirst, symbolLast);
     }
 
     /** Returns the value of lots at a price in quote units, or {@link Money#OVERFLOW}. */
@@ -109,5 +122,44 @@ final class CoreInstrument {
             triggers = new PriceTriggers();
         }
         return triggers;
+    }
+
+    /** Saves or loads what can change, and the book with its orders by priority. Their records are loaded before. */
+    void transfer(Snapshot snapshot, OrderRecords orders) {
+        makerFeeBps = snapshot.integer("maker fee", makerFeeBps, 0, Money.FULL_BPS);
+        takerFeeBps = snapshot.integer("taker fee", takerFeeBps, 0, Money.FULL_BPS);
+        delisted = snapshot.flag("delisted", delisted);
+        int due = snapshot.integer(
+                "phase after the halt", phaseAfterHalt == null ? NO_PHASE : phaseAfterHalt.code(), 0, NO_PHASE);
+        phaseAfterHalt = due == NO_PHASE ? null : Phase.of(due);
+        timer = snapshot.number("timer", timer);
+        limits.transfer(snapshot);
+        BookImage image = new BookImage();
+        book.copyTo(image);
+        image.transfer(snapshot);
+        if (snapshot.isLoading()) {
+            book.restore(image);
+        }
+        for (Side side : Side.values()) {
+            transferOrders(snapshot, orders, side, book.orderCount(side), book::visitOrders);
+            transferOrders(snapshot, orders, side, book.waitingCount(side), book::visitWaiting);
+        }
+    }
+
+    private void transferOrders(
+            Snapshot snapshot, OrderRecords orders, Side side, int saved, BiConsumer<Side, OrderVisitor> visit) {
+        int count = snapshot.integer("orders of a side", saved, 0, OrderBook.MAX_ORDERS_PER_SIDE);
+        if (!snapshot.isLoading()) {
+            visit.accept(side, order -> order.transfer(snapshot));
+            return;
+        }
+        OrderImage order = new OrderImage();
+        order.side = side;
+        for (int i = 0; i < count; i++) {
+            order.transfer(snapshot);
+            order.orderId = orders.orderId(order.user);
+            order.accountId = orders.accountId(order.user);
+            book.restoreOrder(order);
+        }
     }
 }

@@ -5,14 +5,19 @@ import dev.bourse.exchange.account.Assets;
 import dev.bourse.exchange.account.Balances;
 import dev.bourse.exchange.account.BlockTrades;
 import dev.bourse.exchange.account.Ledger;
+import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderStore;
 import dev.bourse.exchange.risk.AccountLimits;
 import dev.bourse.exchange.risk.Capacities;
 import dev.bourse.exchange.risk.Exposures;
 import dev.bourse.exchange.risk.RiskRules;
+import dev.bourse.market.snapshot.Snapshot;
 
 /** The complete state of the core, which its parts share. Not thread-safe. */
 final class CoreState {
+    /** Version of the snapshot. Increase it with every change of its format, or of the hash of the same state. */
+    static final int VERSION = 9;
+
     final OutputNumbering numbering = new OutputNumbering();
     final Assets assets = new Assets();
     final Accounts accounts = new Accounts();
@@ -90,8 +95,57 @@ final class CoreState {
                 firm == Ledger.NONE ? Exposures.NONE : exposure(firm, instrument));
     }
 
-    void clearBooks() {
-        instruments.clear();
-        store.clear();
+    /** Creates an instrument with an empty book, and adds it. */
+    CoreInstrument list(CoreInstrument.Listing listing) {
+        CoreInstrument instrument = new CoreInstrument(
+                listing,
+                new OrderBook(listing.id(), store, settlement),
+                balances.balance(accounts.find(Accounts.EXCHANGE), listing.quoteAssetId()),
+                instruments.holding(listing.id(), listing.baseAssetId()));
+        instruments.add(instrument);
+        return instrument;
+    }
+
+    /**
+     * Saves or loads everything: first counters and tables, then each instrument with its book. Equal states give equal
+     * numbers, whether a core has applied all commands or was loaded.
+     */
+    void transfer(Snapshot snapshot) {
+        snapshot.expect("version of the state", VERSION);
+        if (snapshot.isLoading()) {
+            instruments.clear();
+            store.clear();
+        }
+        numbering.transfer(snapshot);
+        settlement.transfer(snapshot);
+        capacities.transfer(snapshot);
+        if (snapshot.isLoading()) {
+            store.setMaxOrders(capacities.orders());
+        }
+        assets.transfer(snapshot);
+        accounts.ledger().transfer(snapshot);
+        clientOrderIds.transfer(snapshot);
+        transfers.transfer(snapshot);
+        firms.transfer(snapshot);
+        blockTrades.transfer(snapshot);
+        allocations.transfer(snapshot);
+        orders.transfer(snapshot);
+        expiries.transfer(snapshot);
+        markets.transfer(snapshot);
+        phases.transfer(snapshot);
+        snapshot.objects(
+                "instruments",
+                instruments.all(),
+                CoreInstrument.Listing.class,
+                CoreInstrument::listing,
+                this::list,
+                instrument -> {
+                    instrument.transfer(snapshot, orders);
+                    if (snapshot.isLoading()) {
+                        phases.loaded(instrument);
+                    }
+                });
+        contingent.transfer(snapshot, instruments);
+        cancelTimers.transfer(snapshot);
     }
 }

@@ -3,10 +3,9 @@ package dev.bourse.exchange.core;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.ExchangeTransfer;
 import dev.bourse.exchange.state.TransferTerms;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -112,12 +111,8 @@ final class CoreTransfers {
                 .toList();
     }
 
-    void save(StateWriter out) {
-        references.save(out);
-    }
-
-    void load(StateReader in) {
-        references.load(in);
+    void transfer(Snapshot snapshot) {
+        references.transfer(snapshot);
     }
 
     private void read(int entry, CoreTransfer into) {

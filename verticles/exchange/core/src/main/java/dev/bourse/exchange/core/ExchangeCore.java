@@ -3,8 +3,7 @@ package dev.bourse.exchange.core;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.snapshot.StateHash;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import org.agrona.DirectBuffer;
 
 /**
@@ -24,12 +23,11 @@ import org.agrona.DirectBuffer;
  */
 public final class ExchangeCore {
     /** Version of the business logic and of its state. Only nodes with the same version apply a log identically. */
-    public static final int VERSION = CoreImage.VERSION;
+    public static final int VERSION = CoreState.VERSION;
 
     private final CoreState state;
     private final CommandReader reader;
     private final CommandOutputs outputs;
-    private final CoreImage image;
     private final CoreView view;
     private final ReadAhead ahead;
     private final CommandSubject subject = new CommandSubject();
@@ -50,7 +48,6 @@ public final class ExchangeCore {
     ExchangeCore(int expectedOrders, int keptIds) {
         state = new CoreState(expectedOrders, keptIds);
         outputs = new CommandOutputs(state.numbering);
-        image = new CoreImage(state);
         reader = new CommandReader(state, outputs, this::stateHash);
         view = new CoreView(state);
         ahead = new ReadAhead(state);
@@ -122,24 +119,19 @@ public final class ExchangeCore {
         return view;
     }
 
-    /** Writes the complete state. Call it between two commands. */
-    public void save(StateWriter out) {
-        image.save(out);
-    }
-
     /**
-     * Replaces the complete state with a saved one.
+     * Saves the complete state between two commands, or replaces it with a saved one.
      *
-     * @throws dev.bourse.exchange.snapshot.SnapshotException if it cannot be read. The core is then unusable
+     * @throws dev.bourse.market.snapshot.SnapshotException if it cannot be loaded. The core is then unusable
      */
-    public void load(StateReader in) {
-        image.load(in);
+    public void transfer(Snapshot snapshot) {
+        state.transfer(snapshot);
     }
 
     /** Returns a hash of the complete state. Equal states have equal hashes. Reads the whole state. */
     public long stateHash() {
         StateHash hash = new StateHash();
-        image.save(hash);
+        state.transfer(hash);
         return hash.value();
     }
 }

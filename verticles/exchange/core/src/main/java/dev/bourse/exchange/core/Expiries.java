@@ -1,7 +1,6 @@
 package dev.bourse.exchange.core;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
 
 /**
@@ -51,23 +50,21 @@ final class Expiries {
         return orderId;
     }
 
-    /** Writes the expiry times of the open orders, earliest first. */
-    void save(StateWriter out) {
-        sweep();
-        out.putLong(size);
+    /** Saves or loads the expiry times of the open orders, earliest first. */
+    void transfer(Snapshot snapshot) {
+        if (!snapshot.isLoading()) {
+            sweep();
+        }
+        size = snapshot.integer("expiries", size, 0, OrderRecords.MAX_NUMBER);
+        if (snapshot.isLoading()) {
+            live = size;
+            times = new long[Math.max(times.length, size)];
+            orderIds = new long[times.length];
+        }
         for (int i = 0; i < size; i++) {
-            out.putLong(times[i]);
-            out.putLong(orderIds[i]);
+            times[i] = snapshot.number("expiry time", times[i]);
+            orderIds[i] = snapshot.number("expiring order", orderIds[i]);
         }
-    }
-
-    void load(StateReader in) {
-        int saved = in.getInt("expiries", 0, OrderRecords.MAX_NUMBER);
-        size = 0;
-        for (int i = 0; i < saved; i++) {
-            push(in.getLong(), in.getLong());
-        }
-        live = saved;
     }
 
     /**

@@ -7,9 +7,8 @@ import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.OpenFirmAccountDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.SetFirmDecoder;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
+import dev.bourse.market.snapshot.Snapshot;
 
 /**
  * Creates firms and their accounts, and knows their names. A name exists once, so a repeated command opens nothing. Not
@@ -88,12 +87,8 @@ final class Firms {
         }
     }
 
-    void save(StateWriter out) {
-        names.save(out);
-    }
-
-    void load(StateReader in) {
-        names.load(in);
+    void transfer(Snapshot snapshot) {
+        names.transfer(snapshot);
     }
 
     private RejectReason checkNew(int firm, ClientId name, int accountId) {

@@ -1,7 +1,6 @@
 package dev.bourse.exchange.core;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
 
 /**
@@ -46,16 +45,13 @@ final class FreeNumbers {
         free[count++] = number;
     }
 
-    void save(StateWriter out) {
-        out.putLong(count);
-        out.putInts(free, 0, count);
-    }
-
-    /** Replaces the free numbers with saved ones. Below {@code newEnd}, {@code used} numbers are in use. */
-    void load(StateReader in, int used, int newEnd) {
-        end = newEnd;
-        count = in.getInt("free order records", end - used, end - used);
-        free = new int[Math.max(64, Integer.highestOneBit(Math.max(1, end)) * 2)];
-        in.getInts(free, 0, count);
+    /** Saves or loads the free numbers. Below {@code usedEnd}, {@code used} numbers are in use. */
+    void transfer(Snapshot snapshot, int used, int usedEnd) {
+        end = usedEnd;
+        count = snapshot.integer("free order records", count, end - used, end - used);
+        if (snapshot.isLoading()) {
+            free = new int[Math.max(64, Integer.highestOneBit(Math.max(1, end)) * 2)];
+        }
+        snapshot.integers("free order record", free, 0, count);
     }
 }

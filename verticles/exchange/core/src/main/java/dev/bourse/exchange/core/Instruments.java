@@ -4,6 +4,7 @@ import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.risk.Exposures;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The instruments, by their number and in the order in which they were added. Not thread-safe. */
@@ -34,6 +35,10 @@ final class Instruments {
     /** Returns the instrument with this index. Indexes start at 0, in the order in which instruments were added. */
     CoreInstrument at(int index) {
         return added[index];
+    }
+
+    List<CoreInstrument> all() {
+        return List.of(added);
     }
 
     /** Returns why an instrument with this number cannot be added, or NULL_VAL if it can. */

@@ -1,15 +1,12 @@
 package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.matching.Phase;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 
 /** A market, whose instruments open and close together. Not thread-safe. */
 final class Market {
     /** Means that no transition was scheduled yet. */
     static final long NEVER = Long.MIN_VALUE;
-
-    private static final int LONGEST_NAME = 32;
 
     final int id;
     final Schedule schedule = new Schedule();
@@ -30,23 +27,13 @@ final class Market {
         this.id = id;
     }
 
-    void save(StateWriter out) {
-        out.putLong(calendarId);
-        out.putText(calendar);
-        out.putLong(plannedUntil);
-        out.putLong(phase.code());
-        out.putLong(date);
-        out.putFlag(opened);
-        schedule.save(out);
-    }
-
-    void load(StateReader in) {
-        calendarId = in.getLong();
-        calendar = in.getText("name of a calendar", LONGEST_NAME);
-        plannedUntil = in.getLong();
-        phase = Phase.of(in.getInt("phase of a market", 0, Phase.CLOSED.code()));
-        date = in.getInt("trading date", Integer.MIN_VALUE, Integer.MAX_VALUE);
-        opened = in.getFlag("opened flag of a market");
-        schedule.load(in);
+    void transfer(Snapshot snapshot) {
+        calendarId = snapshot.number("calendar id", calendarId);
+        calendar = snapshot.text("calendar", calendar);
+        plannedUntil = snapshot.number("planned until", plannedUntil);
+        phase = Phase.of(snapshot.integer("phase of a market", phase.code(), 0, Phase.CLOSED.code()));
+        date = snapshot.integer("date", date);
+        opened = snapshot.flag("opened", opened);
+        schedule.transfer(snapshot);
     }
 }

@@ -1,6 +1,5 @@
 package dev.bourse.exchange.core;
 
-import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.matching.BookImage;
 import dev.bourse.exchange.matching.MatchingPolicy;
@@ -68,7 +67,7 @@ final class MarketCommands {
             return reason;
         }
         int symbolAt = command.offset() + AddInstrumentDecoder.symbolEncodingOffset();
-        CoreInstrument instrument = new CoreInstrument(
+        CoreInstrument instrument = state.list(new CoreInstrument.Listing(
                 command.instrumentId(),
                 command.marketId(),
                 command.baseAssetId(),
@@ -76,10 +75,7 @@ final class MarketCommands {
                 command.lotBaseUnits(),
                 command.tickQuoteUnits(),
                 symbolPart(command.buffer(), symbolAt),
-                symbolPart(command.buffer(), symbolAt + Long.BYTES),
-                new OrderBook(command.instrumentId(), state.store, state.settlement),
-                state.balances.balance(state.accounts.find(Accounts.EXCHANGE), command.quoteAssetId()),
-                state.instruments.holding(command.instrumentId(), command.baseAssetId()));
+                symbolPart(command.buffer(), symbolAt + Long.BYTES)));
         instrument.makerFeeBps = command.makerFeeBps();
         instrument.takerFeeBps = command.takerFeeBps();
         BookImage closed = new BookImage();
@@ -88,7 +84,6 @@ final class MarketCommands {
         closed.collarBps = COLLAR_BPS;
         closed.bandBps = BAND_BPS;
         instrument.book.restore(closed);
-        state.instruments.add(instrument);
         outputs.instrumentAdded(instrument);
         outputs.bandsSet(instrument, 0, 0, 0);
         return RejectReason.NULL_VAL;

@@ -7,8 +7,7 @@ import dev.bourse.exchange.protocol.OverrideDayDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.ScheduleTransitionDecoder;
 import dev.bourse.exchange.protocol.SetCalendarDecoder;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
 
 /**
@@ -168,20 +167,18 @@ final class Markets {
         return reason;
     }
 
-    void save(StateWriter out) {
-        out.putLong(markets.length);
-        for (Market market : markets) {
-            market.save(out);
+    void transfer(Snapshot snapshot) {
+        int count = snapshot.integer("markets", markets.length, 1, MAX_ID + 1);
+        if (snapshot.isLoading()) {
+            markets = new Market[] {};
+            createUpTo(count - 1);
         }
-    }
-
-    void load(StateReader in) {
-        markets = new Market[] {};
-        createUpTo(in.getInt("markets", 1, MAX_ID + 1) - 1);
         for (Market market : markets) {
-            market.load(in);
+            market.transfer(snapshot);
         }
-        scheduleChanged();
+        if (snapshot.isLoading()) {
+            scheduleChanged();
+        }
     }
 
     private RejectReason checkOverride(Market market, DayOverride action, int date, int end, long by) {

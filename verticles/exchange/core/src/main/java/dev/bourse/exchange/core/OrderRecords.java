@@ -2,8 +2,7 @@ package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.matching.OrderStore;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 
 /**
  * The core's records of open orders, with the account, the held amount and the fees. Each record has eight longs, which
@@ -242,35 +241,21 @@ final class OrderRecords {
         return (get(number, FEES_AND_INSTRUMENT) & (flag << FLAGS_SHIFT)) != 0;
     }
 
-    void save(StateWriter out) {
-        out.putLong(accepted);
-        out.putLong(end());
-        for (int number = 0; number < end(); number++) {
-            out.putLong(get(number, ORDER_ID));
-            if (isOpen(number)) {
-                for (int field = FEE_REST; field <= HELD; field++) {
-                    out.putLong(get(number, field));
-                }
-            }
-        }
-        numbers.save(out);
-    }
-
-    void load(StateReader in) {
-        accepted = in.getLong();
-        int end = in.getInt("order records", 0, MAX_NUMBER + 1);
-        count = 0;
+    void transfer(Snapshot snapshot) {
+        accepted = snapshot.number("accepted orders", accepted);
+        int end = snapshot.integer("order records", end(), 0, MAX_NUMBER + 1);
         store.extendTo(end);
+        count = 0;
         for (int number = 0; number < end; number++) {
-            set(number, ORDER_ID, in.getLong());
+            set(number, ORDER_ID, snapshot.number("order id", get(number, ORDER_ID)));
             if (isOpen(number)) {
                 for (int field = FEE_REST; field <= HELD; field++) {
-                    set(number, field, in.getLong());
+                    set(number, field, snapshot.number("order record", get(number, field)));
                 }
                 count++;
             }
         }
-        numbers.load(in, count, end);
+        numbers.transfer(snapshot, count, end);
     }
 
     private long get(int number, int field) {

@@ -1,8 +1,7 @@
 package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.protocol.MessageHeaderEncoder;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -50,15 +49,9 @@ final class OutputNumbering {
         consumer.onOutput(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + encodedLength);
     }
 
-    void save(StateWriter out) {
-        out.putLong(outputNumber);
-        out.putLong(commandNumber);
-        out.putLong(timestamp);
-    }
-
-    void load(StateReader in) {
-        outputNumber = in.getLong();
-        commandNumber = in.getLong();
-        timestamp = in.getLong();
+    void transfer(Snapshot snapshot) {
+        outputNumber = snapshot.number("output number", outputNumber);
+        commandNumber = snapshot.number("command number", commandNumber);
+        timestamp = snapshot.number("timestamp", timestamp);
     }
 }

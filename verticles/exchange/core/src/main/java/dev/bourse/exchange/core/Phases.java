@@ -3,8 +3,7 @@ package dev.bourse.exchange.core;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.Phase;
 import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 
 /**
  * Changes the phases of instruments: by command, by schedule, for the whole market, and by time after a trade outside
@@ -161,13 +160,11 @@ final class Phases {
         state.contingencies.follow(instrument);
     }
 
-    void save(StateWriter out) {
-        out.putLong(halted ? 1 : 0);
-    }
-
-    void load(StateReader in) {
-        halted = in.getInt("halt flag of the market", 0, 1) == 1;
-        first = NEVER;
+    void transfer(Snapshot snapshot) {
+        halted = snapshot.flag("halt of the market", halted);
+        if (snapshot.isLoading()) {
+            first = NEVER;
+        }
     }
 
     /** Registers the timer of an instrument that was loaded. */

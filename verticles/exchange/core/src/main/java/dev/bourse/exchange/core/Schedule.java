@@ -1,8 +1,7 @@
 package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.matching.Phase;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
 
 /**
@@ -69,15 +68,12 @@ final class Schedule {
         size = 0;
     }
 
-    void save(StateWriter out) {
-        out.putLong(size);
-        out.putLongs(transitions, 0, size * FIELDS);
-    }
-
-    void load(StateReader in) {
-        size = in.getInt("planned transitions", 0, MAX_SIZE);
-        transitions = new long[Math.max(8, size) * FIELDS];
-        in.getLongs(transitions, 0, size * FIELDS);
+    void transfer(Snapshot snapshot) {
+        size = snapshot.integer("planned transitions", size, 0, MAX_SIZE);
+        if (snapshot.isLoading()) {
+            transitions = new long[Math.max(8, size) * FIELDS];
+        }
+        snapshot.numbers("planned transition", transitions, 0, size * FIELDS);
     }
 
     private int what(int index) {

@@ -11,6 +11,7 @@ import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.risk.Exposures;
+import dev.bourse.market.snapshot.Snapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,13 +59,8 @@ final class Settlement implements MatchListener {
         cancelReason = reason;
     }
 
-    /** Returns the number of matches. */
-    long matches() {
-        return matches;
-    }
-
-    void setMatches(long matches) {
-        this.matches = matches;
+    void transfer(Snapshot snapshot) {
+        matches = snapshot.number("matches", matches);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.bourse.exchange.matching;
 
+import dev.bourse.market.snapshot.Snapshot;
+
 /** The state of a book without its orders, as a reusable object. A snapshot contains it before the orders. */
 public final class BookImage {
     /** The trading phase. */
@@ -24,4 +26,19 @@ public final class BookImage {
     public long tradedLow;
     /** Highest price traded since stop orders were last triggered, or {@link Long#MIN_VALUE} for none. */
     public long tradedHigh;
+
+    /** Saves or loads all fields but the time, which the owner of the book has. */
+    public void transfer(Snapshot snapshot) {
+        phase = Phase.of(snapshot.integer("phase", phase.code(), 0, Phase.values().length - 1));
+        policy = MatchingPolicy.of(
+                snapshot.integer("matching policy", policy.code(), 0, MatchingPolicy.values().length - 1));
+        lastPrice = snapshot.number("last price", lastPrice);
+        referencePrice = snapshot.number("reference price", referencePrice);
+        marketPrice = snapshot.number("market price", marketPrice);
+        collarBps = snapshot.count("collar bps", collarBps);
+        bandBps = snapshot.count("band bps", bandBps);
+        interrupts = snapshot.flag("interrupts", interrupts);
+        tradedLow = snapshot.number("traded low", tradedLow);
+        tradedHigh = snapshot.number("traded high", tradedHigh);
+    }
 }

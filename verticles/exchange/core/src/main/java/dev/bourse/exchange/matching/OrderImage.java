@@ -1,10 +1,15 @@
 package dev.bourse.exchange.matching;
 
+import dev.bourse.market.snapshot.Snapshot;
+
 /**
  * The complete state of an open order in a book, as a reusable object. {@link OrderBook#visitOrders} fills it, and
- * {@link OrderBook#restoreOrder} reads it. A snapshot contains these fields for each order.
+ * {@link OrderBook#restoreOrder} reads it.
  */
 public final class OrderImage {
+    private static final int POST_ONLY = 1 << 24;
+    private static final int ICEBERG = 1 << 25;
+
     /** The order's id. */
     public long orderId;
     /** The account of the order. */
@@ -39,5 +44,30 @@ public final class OrderImage {
     /** Returns the open quantity, displayed and hidden. */
     public long remaining() {
         return displayed + hidden;
+    }
+
+    /** Saves or loads all fields but id, account, side and expiry, which the owner of the book has. */
+    public void transfer(Snapshot snapshot) {
+        user = snapshot.count("number of an order", user);
+        int kinds = snapshot.count("kind of an order", kinds());
+        type = OrderType.of(kinds & 0xFF);
+        timeInForce = TimeInForce.of((kinds >>> 8) & 0xFF);
+        selfTradePrevention = SelfTradePrevention.of((kinds >>> 16) & 0xFF);
+        postOnly = (kinds & POST_ONLY) != 0;
+        price = snapshot.number("price", price);
+        displayed = snapshot.number("displayed", displayed);
+        filled = snapshot.number("filled", filled);
+        boolean iceberg = (kinds & ICEBERG) != 0;
+        hidden = iceberg ? snapshot.number("hidden", hidden) : 0;
+        displayQuantity = iceberg ? snapshot.number("display quantity", displayQuantity) : 0;
+        stopPrice = type == OrderType.LIMIT ? 0 : snapshot.number("stop price", stopPrice);
+    }
+
+    private int kinds() {
+        return type.code()
+                | (timeInForce.code() << 8)
+                | (selfTradePrevention.code() << 16)
+                | (postOnly ? POST_ONLY : 0)
+                | (displayQuantity != 0 ? ICEBERG : 0);
     }
 }

@@ -2,8 +2,7 @@ package dev.bourse.exchange.order;
 
 import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.PlaceOrderWithOptionsEncoder;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 
 /**
  * The options of an order. An option of 0 is not used.
@@ -79,39 +78,8 @@ public record OrderOptions(
         return ocoStopPrice != 0;
     }
 
-    /** Writes the options into a snapshot. Those of a plain order take one number. */
-    public void save(StateWriter out) {
-        out.putFlag(equals(NONE));
-        if (!equals(NONE)) {
-            out.putLong(amount);
-            out.putLong(ocoStopPrice);
-            out.putLong(ocoLimitPrice);
-            out.putLong(trailingDistance);
-            out.putLong(trailingBps);
-            out.putLong(takeProfitPrice);
-            out.putLong(stopLossPrice);
-            out.putLong(stopLossLimitPrice);
-            out.putLong(connectionId);
-            out.putLong(parentId);
-        }
-    }
-
-    /** Reads saved options. */
-    public static OrderOptions load(StateReader in) {
-        if (in.getFlag("plain order")) {
-            return NONE;
-        }
-        return builder()
-                .amount(in.getLong())
-                .ocoStopPrice(in.getLong())
-                .ocoLimitPrice(in.getLong())
-                .trailingDistance(in.getLong())
-                .trailingBps(in.getLong())
-                .takeProfitPrice(in.getLong())
-                .stopLossPrice(in.getLong())
-                .stopLossLimitPrice(in.getLong())
-                .connectionId(in.getLong())
-                .parentId(in.getLong())
-                .build();
+    /** Saves these options, or returns loaded ones. Those of a plain order take one number. */
+    public OrderOptions transfer(Snapshot snapshot) {
+        return snapshot.flag("plain order", equals(NONE)) ? NONE : snapshot.value("options", this);
     }
 }

@@ -2,8 +2,7 @@ package dev.bourse.exchange.risk;
 
 import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.matching.OrderBook;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.function.Consumer;
 
 /**
@@ -92,22 +91,16 @@ public final class Capacities {
         return NODE_BYTES + orders * ORDER_BYTES + accounts * ACCOUNT_BYTES + holdings * HOLDING_BYTES;
     }
 
-    /** Writes the capacities. */
-    public void save(StateWriter out) {
-        out.putLong(orders);
-        out.putLong(ordersPerSide);
-        out.putLong(ordersPerAccount);
-        out.putLong(accounts);
-        out.putLong(holdings);
-    }
-
-    /** Replaces the capacities with saved ones. */
-    public void load(StateReader in) {
-        orders = in.getInt("maximum of orders", 1, MAX_ORDERS);
-        ordersPerSide = in.getInt("maximum of orders on a side", 1, OrderBook.MAX_ORDERS_PER_SIDE);
-        ordersPerAccount = in.getInt("maximum of orders of an account", 1, MAX_ORDERS);
-        accounts = in.getInt("maximum of accounts", 1, Ledger.MAX_ACCOUNT_ID);
-        holdings = in.getInt("maximum of holdings", 1, MAX_HOLDINGS);
-        listener.accept(this);
+    /** Saves or loads the capacities. */
+    public void transfer(Snapshot snapshot) {
+        orders = snapshot.integer("maximum of orders", orders, 1, MAX_ORDERS);
+        ordersPerSide =
+                snapshot.integer("maximum of orders on a side", ordersPerSide, 1, OrderBook.MAX_ORDERS_PER_SIDE);
+        ordersPerAccount = snapshot.integer("maximum of orders of an account", ordersPerAccount, 1, MAX_ORDERS);
+        accounts = snapshot.integer("maximum of accounts", accounts, 1, Ledger.MAX_ACCOUNT_ID);
+        holdings = snapshot.integer("maximum of holdings", holdings, 1, MAX_HOLDINGS);
+        if (snapshot.isLoading()) {
+            listener.accept(this);
+        }
     }
 }

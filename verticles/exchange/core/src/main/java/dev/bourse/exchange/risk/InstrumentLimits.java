@@ -1,7 +1,6 @@
 package dev.bourse.exchange.risk;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 
 /** The risk limits of an instrument for every account. 0 means no limit, and -1 allows nothing. Not thread-safe. */
 public final class InstrumentLimits {
@@ -41,19 +40,11 @@ public final class InstrumentLimits {
         return maxDayVolume;
     }
 
-    /** Writes the limits. */
-    public void save(StateWriter out) {
-        out.putLong(maxOrderQuantity);
-        out.putLong(maxOrderValue);
-        out.putLong(maxPosition);
-        out.putLong(maxDayVolume);
-    }
-
-    /** Replaces the limits with saved ones. */
-    public void load(StateReader in) {
-        maxOrderQuantity = in.getLong();
-        maxOrderValue = in.getLong();
-        maxPosition = in.getLong();
-        maxDayVolume = in.getLong();
+    /** Saves or loads the limits. */
+    public void transfer(Snapshot snapshot) {
+        maxOrderQuantity = snapshot.number("max order quantity", maxOrderQuantity);
+        maxOrderValue = snapshot.number("max order value", maxOrderValue);
+        maxPosition = snapshot.number("max position", maxPosition);
+        maxDayVolume = snapshot.number("max day volume", maxDayVolume);
     }
 }

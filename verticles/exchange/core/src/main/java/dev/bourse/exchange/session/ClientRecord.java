@@ -1,7 +1,6 @@
 package dev.bourse.exchange.session;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -82,38 +81,19 @@ final class ClientRecord {
         to.putBytes(offset, bytes, at(starts[slot]), lengths[slot]);
     }
 
-    void save(StateWriter out) {
-        out.putLong(clientId);
-        out.putLong(sessionId);
-        out.putLong(lastSent);
-        out.putLong(answeredBelow);
-        out.putLong(next);
-        for (long sequence = answeredBelow; sequence < next; sequence++) {
-            int length = length(sequence);
+    void transfer(Snapshot snapshot) {
+        sessionId = snapshot.number("session id", sessionId);
+        lastSent = snapshot.number("last sent", lastSent);
+        answeredBelow = snapshot.number("answered below", answeredBelow);
+        long last = snapshot.number("next sequence", next);
+        next = snapshot.isLoading() ? answeredBelow : next;
+        for (long sequence = answeredBelow; sequence < last; sequence++) {
             int from = at(starts[slot(sequence)]);
-            out.putLong(length);
-            for (int i = 0; i < length; i++) {
-                out.putLong(bytes.getByte(from + i));
+            byte[] answer = snapshot.bytes("answer", bytes.byteArray(), from, from + length(sequence));
+            if (snapshot.isLoading()) {
+                store(new UnsafeBuffer(answer), 0, answer.length);
             }
         }
-    }
-
-    static ClientRecord load(StateReader in) {
-        ClientRecord client = new ClientRecord(in.getLong());
-        client.sessionId = in.getLong();
-        client.lastSent = in.getLong();
-        client.answeredBelow = in.getLong();
-        client.next = client.answeredBelow;
-        long next = in.getLong();
-        UnsafeBuffer answer = new UnsafeBuffer(new byte[AnswerCollector.LONGEST]);
-        while (client.next < next) {
-            int length = in.getInt("length of an answer", 0, AnswerCollector.LONGEST);
-            for (int i = 0; i < length; i++) {
-                answer.putByte(i, (byte) in.getLong());
-            }
-            client.store(answer, 0, length);
-        }
-        return client;
     }
 
     /** Returns the next position from which the bytes fit without wrapping at the end of the ring buffer. */

@@ -1,8 +1,7 @@
 package dev.bourse.exchange.session;
 
 import dev.bourse.exchange.envelope.Refusal;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Comparator;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
@@ -75,20 +74,19 @@ final class ClientRecords {
         return byId.size();
     }
 
-    void save(StateWriter out) {
-        out.putLong(byId.size());
-        byId.values().stream()
-                .sorted(Comparator.comparingLong(client -> client.clientId))
-                .forEach(client -> client.save(out));
-    }
-
-    void load(StateReader in) {
-        byId.clear();
-        int count = in.getInt("clients", 0, MAX_CLIENTS);
-        for (int i = 0; i < count; i++) {
-            ClientRecord client = ClientRecord.load(in);
-            byId.put(client.clientId, client);
+    void transfer(Snapshot snapshot) {
+        if (snapshot.isLoading()) {
+            byId.clear();
         }
+        snapshot.objects(
+                "clients",
+                byId.values().stream()
+                        .sorted(Comparator.comparingLong(client -> client.clientId))
+                        .toList(),
+                long.class,
+                client -> client.clientId,
+                id -> byId.computeIfAbsent(id.longValue(), ClientRecord::new),
+                client -> client.transfer(snapshot));
     }
 
     private static boolean isIdle(ClientRecord client, long now) {

@@ -1,7 +1,7 @@
 package dev.bourse.exchange.session;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
+import java.util.List;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
@@ -44,19 +44,14 @@ public final class CommandStreams {
         return true;
     }
 
-    void save(StateWriter out) {
-        out.putLong(last.size());
-        last.keySet().stream()
-                .mapToLong(Long::longValue)
-                .sorted()
-                .forEach(stream -> out.putLong(correlationId((int) stream, (int) last.get(stream))));
-    }
-
-    void load(StateReader in) {
-        last.clear();
-        for (int left = in.getInt("streams", 0, Integer.MAX_VALUE); left > 0; left--) {
-            long correlationId = in.getLong();
-            last.put(streamOf(correlationId), numberOf(correlationId));
+    void transfer(Snapshot snapshot) {
+        if (snapshot.isLoading()) {
+            last.clear();
         }
+        List<Long> ids = last.keySet().stream()
+                .sorted()
+                .map(stream -> correlationId(stream.intValue(), (int) last.get(stream.longValue())))
+                .toList();
+        snapshot.values("streams", ids, long.class, id -> last.put(streamOf(id), numberOf(id)));
     }
 }

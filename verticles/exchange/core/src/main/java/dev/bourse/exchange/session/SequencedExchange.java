@@ -9,8 +9,7 @@ import dev.bourse.exchange.envelope.Refusal;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.SnapshotMarkedDecoder;
 import dev.bourse.exchange.snapshot.StateHash;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -171,7 +170,7 @@ public final class SequencedExchange {
     /** Returns a hash of the state of the core and of the clients. */
     public long stateHash() {
         StateHash hash = new StateHash();
-        save(hash);
+        transfer(hash);
         return hash.value();
     }
 
@@ -180,18 +179,11 @@ public final class SequencedExchange {
         return clients.count();
     }
 
-    /** Writes the complete state. Call it between two batches. */
-    public void save(StateWriter out) {
-        core.save(out);
-        clients.save(out);
-        streams.save(out);
-    }
-
-    /** Replaces the complete state with a saved one. */
-    public void load(StateReader in) {
-        core.load(in);
-        clients.load(in);
-        streams.load(in);
+    /** Saves the complete state between two batches, or replaces it with a saved one. */
+    public void transfer(Snapshot snapshot) {
+        core.transfer(snapshot);
+        clients.transfer(snapshot);
+        streams.transfer(snapshot);
     }
 
     private void command(ClientRecord client, long sequence, DirectBuffer buffer, int offset, int length) {

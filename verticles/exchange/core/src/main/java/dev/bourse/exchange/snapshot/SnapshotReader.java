@@ -1,11 +1,13 @@
 package dev.bourse.exchange.snapshot;
 
+import dev.bourse.market.snapshot.Snapshot;
+import dev.bourse.market.snapshot.SnapshotException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
 /** Reads a snapshot of a {@link SnapshotWriter} and verifies its version, length and checksums. Not thread-safe. */
-public final class SnapshotReader implements StateReader {
+public final class SnapshotReader extends Snapshot {
     private final BlockInput in;
     private final StateHash hash = new StateHash();
     private final CRC32C checksum = new CRC32C();
@@ -32,6 +34,7 @@ public final class SnapshotReader implements StateReader {
      * @throws SnapshotException if the bytes are not a snapshot of this version
      */
     public SnapshotReader(BlockInput in) {
+        super(true);
         this.in = in;
         readBytes(Long.BYTES + Integer.BYTES, "the header");
         if (view.getLong(0) != SnapshotWriter.MAGIC) {
@@ -45,7 +48,7 @@ public final class SnapshotReader implements StateReader {
     }
 
     @Override
-    public long getLong() {
+    public long number(String name, long ignored) {
         long value = 0;
         int shift = 0;
         byte part;
@@ -61,7 +64,7 @@ public final class SnapshotReader implements StateReader {
             shift += 7;
         } while (part < 0);
         long number = (value >>> 1) ^ -(value & 1);
-        hash.putLong(number);
+        hash.number(name, number);
         count++;
         return number;
     }

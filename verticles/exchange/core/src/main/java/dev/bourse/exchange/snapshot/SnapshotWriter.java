@@ -1,5 +1,6 @@
 package dev.bourse.exchange.snapshot;
 
+import dev.bourse.market.snapshot.Snapshot;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
@@ -12,7 +13,7 @@ import java.util.zip.CRC32C;
  * the count and the hash of all numbers, so that a truncated snapshot is detected. Numbers have variable length, and
  * small ones take one byte. Not thread-safe.
  */
-public final class SnapshotWriter implements StateWriter {
+public final class SnapshotWriter extends Snapshot {
     /** The first eight bytes of a snapshot. */
     static final long MAGIC = 0x4E_53_45_53_52_55_4F_42L;
     /** Version of the block format. The content of the blocks has a version of its own. */
@@ -40,14 +41,15 @@ public final class SnapshotWriter implements StateWriter {
 
     /** Starts a snapshot and writes its first words. */
     public SnapshotWriter(BlockOutput out) {
+        super(false);
         this.out = out;
         view.putLong(0, MAGIC).putInt(Long.BYTES, VERSION);
         out.write(bytes, Long.BYTES + Integer.BYTES);
     }
 
     @Override
-    public void putLong(long value) {
-        hash.putLong(value);
+    public long number(String name, long value) {
+        hash.number(name, value);
         count++;
         if (end > bytes.length - LONGEST_NUMBER) {
             flush();
@@ -59,6 +61,7 @@ public final class SnapshotWriter implements StateWriter {
             rest >>>= 7;
         }
         bytes[end++] = (byte) rest;
+        return value;
     }
 
     /** Writes the remaining numbers and the end of the snapshot. */

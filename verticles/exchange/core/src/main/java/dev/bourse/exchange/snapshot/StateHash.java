@@ -1,10 +1,12 @@
 package dev.bourse.exchange.snapshot;
 
+import dev.bourse.market.snapshot.Snapshot;
+
 /**
  * A 64-bit hash of a sequence of numbers. It has four lanes that are mixed at the end, so it runs at the speed of
  * memory. Not for cryptography. Not thread-safe.
  */
-public final class StateHash implements StateWriter {
+public final class StateHash extends Snapshot {
     private static final long PRIME = 0x9E3779B185EBCA87L;
     private static final long SECOND_PRIME = 0xC2B2AE3D27D4EB4FL;
 
@@ -14,14 +16,20 @@ public final class StateHash implements StateWriter {
     private long lane3 = -PRIME;
     private long count;
 
-    @Override
-    public void putLong(long value) {
-        count++;
-        lane0 = mix(lane0, value);
+    /** Starts a hash of no numbers. */
+    public StateHash() {
+        super(false);
     }
 
     @Override
-    public void putLongs(long[] values, int from, int to) {
+    public long number(String name, long value) {
+        count++;
+        lane0 = mix(lane0, value);
+        return value;
+    }
+
+    @Override
+    public void numbers(String name, long[] values, int from, int to) {
         int i = from;
         for (; i + 3 < to; i += 4) {
             lane0 = mix(lane0, values[i]);

@@ -1,7 +1,6 @@
 /**
- * Saves and restores the complete state of the exchange core. The parts of the core write their state to a
- * {@link dev.bourse.exchange.snapshot.StateWriter} and read it from a {@link dev.bourse.exchange.snapshot.StateReader}.
- * The result is a stream with version and checksums, or a hash of the state.
+ * The forms in which the exchange and its models keep a {@link dev.bourse.market.snapshot.Snapshot}: a stream of blocks
+ * with version and checksums, or only a hash of the state.
  */
 @NullMarked
 package dev.bourse.exchange.snapshot;

@@ -3,8 +3,6 @@ package dev.bourse.exchange.state;
 import dev.bourse.exchange.protocol.AllocationChangedDecoder;
 import dev.bourse.exchange.protocol.AllocationState;
 import dev.bourse.exchange.protocol.Side;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
 
 /**
  * Trades that a block account passes on.
@@ -30,35 +28,5 @@ public record Allocation(long id, String reference, int account, int receiver, P
                 new Portion(
                         event.instrumentId(), event.side() == Side.BUY, event.quantity(), event.value(), event.fee()),
                 event.state());
-    }
-
-    /** Writes the allocation into the snapshot of a model. */
-    public void save(StateWriter out) {
-        out.putLong(id);
-        out.putText(reference);
-        out.putLong(account);
-        out.putLong(receiver);
-        out.putLong(portion.instrument);
-        out.putFlag(portion.buy);
-        out.putLong(portion.lots);
-        out.putLong(portion.value);
-        out.putLong(portion.fee);
-        out.putLong(state.value());
-    }
-
-    /** Reads what {@link #save} wrote. */
-    public static Allocation load(StateReader in) {
-        return new Allocation(
-                in.getLong(),
-                in.getText("reference", AllocationChangedDecoder.referenceLength()),
-                in.getInt("account", 0, Integer.MAX_VALUE),
-                in.getInt("receiver", 0, Integer.MAX_VALUE),
-                new Portion(
-                        in.getInt("instrument", 0, Integer.MAX_VALUE),
-                        in.getFlag("buy"),
-                        in.getLong(),
-                        in.getLong(),
-                        in.getLong()),
-                AllocationState.get((short) in.getInt("state", 0, AllocationState.CANCELLED.value())));
     }
 }

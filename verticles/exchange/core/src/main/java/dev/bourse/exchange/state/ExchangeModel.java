@@ -1,20 +1,17 @@
 package dev.bourse.exchange.state;
 
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import org.agrona.DirectBuffer;
 
 /** A model of the exchange that is built from its outputs. Not thread-safe. */
 public interface ExchangeModel {
-    /** Saves the complete model. Other threads may read the model during the call, but no thread may change it. */
-    void save(StateWriter out);
-
     /**
-     * Loads a saved model into a new object.
+     * Saves the complete model, or loads it into a new object. Other threads may read the model while it is saved, but
+     * no thread may change it.
      *
-     * @throws dev.bourse.exchange.snapshot.SnapshotException if it cannot be read. The object is then unusable
+     * @throws dev.bourse.market.snapshot.SnapshotException if it cannot be loaded. The object is then unusable
      */
-    void load(StateReader in);
+    void transfer(Snapshot snapshot);
 
     /** Applies the next output. Throws an exception if an output before it is missing. */
     void onOutput(DirectBuffer buffer, int offset, int length);

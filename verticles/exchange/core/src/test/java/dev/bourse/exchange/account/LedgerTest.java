@@ -3,9 +3,8 @@ package dev.bourse.exchange.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.snapshot.StateHash;
-import dev.bourse.exchange.snapshot.StateReader;
-import dev.bourse.exchange.snapshot.StateWriter;
-import java.util.ArrayDeque;
+import dev.bourse.market.snapshot.ByteSnapshot;
+import java.nio.ByteOrder;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -38,12 +37,10 @@ class LedgerTest {
         }
 
         // When it is saved and restored
-        ArrayDeque<Long> saved = new ArrayDeque<>();
-        StateWriter writer = saved::add;
-        StateReader reader = saved::remove;
-        ledger.save(writer);
+        ByteSnapshot writer = ByteSnapshot.saving(ByteOrder.BIG_ENDIAN);
+        ledger.transfer(writer);
         Ledger restored = new Ledger();
-        restored.load(reader);
+        restored.transfer(ByteSnapshot.loading(writer.toByteArray(), ByteOrder.BIG_ENDIAN));
 
         // Then both find all of them with their values, and nothing else, and are the same
         for (Ledger either : new Ledger[] {ledger, restored}) {
@@ -63,7 +60,7 @@ class LedgerTest {
 
     private static long hash(Ledger ledger) {
         StateHash hash = new StateHash();
-        ledger.save(hash);
+        ledger.transfer(hash);
         return hash.value();
     }
 }

@@ -12,7 +12,7 @@ final class SnapshotBytes {
     static byte[] of(ExchangeCore core) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         SnapshotWriter writer = new SnapshotWriter((block, length) -> bytes.write(block, 0, length));
-        core.save(writer);
+        core.transfer(writer);
         writer.finish();
         return bytes.toByteArray();
     }
@@ -20,7 +20,7 @@ final class SnapshotBytes {
     static void restore(byte[] snapshot, ExchangeCore core) {
         ByteArrayInputStream bytes = new ByteArrayInputStream(snapshot);
         SnapshotReader reader = new SnapshotReader((into, length) -> bytes.readNBytes(into, 0, length));
-        core.load(reader);
+        core.transfer(reader);
         reader.finish();
     }
 }

@@ -180,12 +180,12 @@ class SequencedExchangeTest implements SequencedExchange.Listener {
         send(OTHER, SESSION + 1, 1, 1, asset(3));
         ByteArrayOutputStream saved = new ByteArrayOutputStream();
         SnapshotWriter writer = new SnapshotWriter((block, length) -> saved.write(block, 0, length));
-        exchange.save(writer);
+        exchange.transfer(writer);
         writer.finish();
         SequencedExchange loaded = new SequencedExchange(16, this);
         ByteArrayInputStream in = new ByteArrayInputStream(saved.toByteArray());
         SnapshotReader reader = new SnapshotReader((into, length) -> in.readNBytes(into, 0, length));
-        loaded.load(reader);
+        loaded.transfer(reader);
         reader.finish();
         clear();
 

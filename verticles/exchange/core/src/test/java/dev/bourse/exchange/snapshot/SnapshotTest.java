@@ -3,6 +3,7 @@ package dev.bourse.exchange.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bourse.market.snapshot.SnapshotException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
@@ -16,7 +17,7 @@ class SnapshotTest {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         SnapshotWriter writer = new SnapshotWriter((block, length) -> bytes.write(block, 0, length));
         for (long number : numbers) {
-            writer.putLong(number);
+            writer.number("number", number);
         }
         writer.finish();
         return bytes.toByteArray();
@@ -26,7 +27,7 @@ class SnapshotTest {
         ByteArrayInputStream bytes = new ByteArrayInputStream(snapshot);
         SnapshotReader reader = new SnapshotReader((into, length) -> bytes.readNBytes(into, 0, length));
         long[] numbers = new long[count];
-        reader.getLongs(numbers, 0, count);
+        reader.numbers("number", numbers, 0, count);
         reader.finish();
         return numbers;
     }

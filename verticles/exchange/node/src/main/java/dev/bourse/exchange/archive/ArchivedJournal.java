@@ -52,8 +52,8 @@ public final class ArchivedJournal implements OutputReplay.Commands {
         long position = 0;
         if (!starts.isEmpty()) {
             ArchiveContents.Snapshot start = starts.getLast();
-            load(start.files(), exchange::load);
-            load(start.files(), core::load);
+            load(start.files(), exchange::transfer);
+            load(start.files(), core::transfer);
             position = start.position();
             logTime = start.time();
         }

@@ -1,6 +1,6 @@
 package dev.bourse.exchange.sequencer;
 
-import dev.bourse.exchange.snapshot.SnapshotException;
+import dev.bourse.market.snapshot.SnapshotException;
 import dev.bourse.platform.config.StartFailure;
 import io.aeron.exceptions.AeronException;
 import java.util.Locale;

@@ -84,7 +84,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         exchange.view().capacities().watch(this::compareHeap);
         if (snapshotImage != null) {
             SnapshotReader reader = new SnapshotReader(new SnapshotInput(snapshotImage, started.idleStrategy()));
-            exchange.load(reader);
+            exchange.transfer(reader);
             reader.finish();
             snapshotCommands = exchange.commandNumber();
             counts.snapshotOutput.lazySet(exchange.outputNumber());
@@ -151,7 +151,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         long began = System.nanoTime();
         SnapshotWriter writer = new SnapshotWriter(
                 new SnapshotOutput(publication, startedCluster().idleStrategy()));
-        exchange.save(writer);
+        exchange.transfer(writer);
         writer.finish();
         outputs.settle();
         snapshotTime = startedCluster().time();

@@ -2,7 +2,7 @@ package dev.bourse.exchange.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.exchange.snapshot.SnapshotException;
+import dev.bourse.market.snapshot.SnapshotException;
 import io.aeron.cluster.client.ClusterException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;

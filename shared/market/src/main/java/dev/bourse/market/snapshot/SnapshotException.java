@@ -1,7 +1,7 @@
-package dev.bourse.exchange.snapshot;
+package dev.bourse.market.snapshot;
 
 /** Thrown if a snapshot is truncated or damaged, or has another version or origin. The message describes the error. */
-public final class SnapshotException extends RuntimeException {
+public final class SnapshotException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
     public SnapshotException(String message) {
