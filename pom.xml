@@ -216,6 +216,13 @@
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-junit5</artifactId>
+      <scope>test</scope>
+      <!-- A module that knows no Vert.x does not get it through its tests. -->
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
   </dependencies>
 
@@ -297,6 +304,7 @@
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <bourse.root>${maven.multiModuleProjectDirectory}</bourse.root>
+            <junit.jupiter.execution.timeout.default>10m</junit.jupiter.execution.timeout.default>
             <vertx.logger-delegate-factory-class-name>io.vertx.core.logging.SLF4JLogDelegateFactory</vertx.logger-delegate-factory-class-name>
           </systemPropertyVariables>
         </configuration>
@@ -309,6 +317,8 @@
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <bourse.root>${maven.multiModuleProjectDirectory}</bourse.root>
+            <!-- Ends a test that waits for ever, for example in Future.await(). -->
+            <junit.jupiter.execution.timeout.default>10m</junit.jupiter.execution.timeout.default>
             <!-- Unit tests check cluster.xml. Each member of a test need not do it again. -->
             <hazelcast.config.schema.validation.enabled>false</hazelcast.config.schema.validation.enabled>
           </systemPropertyVariables>

@@ -6,29 +6,36 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedPostgres;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import io.vertx.sqlclient.Tuple;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The start waits for the database, and what was committed is there after a crash. */
 @Timeout(180)
+@ExtendWith(VertxExtension.class)
 class DatabaseTest {
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
 
     private static EmbeddedPostgres server;
 
     @BeforeAll
     static void start(@TempDir Path folder) {
         server = EmbeddedPostgres.at(folder, FreePorts.tcp()).start();
+    }
+
+    @BeforeEach
+    void start(Vertx vertx) {
+        this.vertx = vertx;
     }
 
     @AfterAll
@@ -38,29 +45,31 @@ class DatabaseTest {
 
     @AfterEach
     void close() {
-        join(open(server.url())
+        open(server.url())
                 .pool()
                 .query("DROP SCHEMA IF EXISTS example CASCADE")
-                .execute());
-        join(vertx.close());
+                .execute()
+                .await();
     }
 
     @Test
     void createsTheSchemaAndKeepsCommittedRowsAfterACrash() {
         Database database = open(server.url());
-        join(database.migrate("example"));
-        join(database.pool()
+        database.migrate("example").await();
+        database.pool()
                 .preparedQuery("INSERT INTO example.thing VALUES ($1, $2)")
-                .execute(Tuple.of(7, "seven")));
+                .execute(Tuple.of(7, "seven"))
+                .await();
 
         server.kill();
         server.start();
 
         Database again = open(server.url());
-        join(again.migrate("example"));
-        assertThat(join(again.pool()
-                                .query("SELECT name FROM example.thing WHERE id = 7")
-                                .execute())
+        again.migrate("example").await();
+        assertThat(again.pool()
+                        .query("SELECT name FROM example.thing WHERE id = 7")
+                        .execute()
+                        .await()
                         .iterator()
                         .next()
                         .getString(0))
@@ -69,10 +78,10 @@ class DatabaseTest {
 
     @Test
     void saysWhyTheDatabaseRefuses() {
-        join(open(server.url()).migrate("example"));
+        open(server.url()).migrate("example").await();
         Database stranger = open(server.url().replaceFirst(":[0-9a-f]{48}@", ":wrong@"));
 
-        assertThatThrownBy(() -> join(stranger.migrate("example")))
+        assertThatThrownBy(() -> stranger.migrate("example").await())
                 .hasMessageContaining("password authentication failed")
                 .hasMessageNotContaining("wrong");
     }
@@ -80,14 +89,15 @@ class DatabaseTest {
     @Test
     void tablesOfANewerProgramAreNotTouched() {
         Database database = open(server.url());
-        join(database.migrate("example"));
-        join(database.pool()
+        database.migrate("example").await();
+        database.pool()
                 .query("INSERT INTO example.flyway_schema_history (installed_rank, version, description, type,"
                         + " script, installed_by, execution_time, success)"
                         + " VALUES (99, '7', 'newer', 'SQL', 'V7__newer.sql', 'bourse', 1, true)")
-                .execute());
+                .execute()
+                .await();
 
-        assertThatThrownBy(() -> join(database.migrate("example")))
+        assertThatThrownBy(() -> database.migrate("example").await())
                 .hasMessageContaining("has refused the tables of example")
                 .hasMessageContaining("a newer program has changed them to version 7");
     }
@@ -97,12 +107,5 @@ class DatabaseTest {
         DatabaseOptions options = DatabaseOptions.from(settings);
         assertThat(settings.faults()).isEmpty();
         return Database.of(vertx, options);
-    }
-
-    private static <T> T join(Future<T> future) {
-        return future.toCompletionStage()
-                .toCompletableFuture()
-                .orTimeout(30, TimeUnit.SECONDS)
-                .join();
     }
 }

@@ -1,6 +1,5 @@
 package dev.bourse.servers;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.platform.cache.CacheOptions;
@@ -126,7 +125,7 @@ class CacheWriterTest {
     }
 
     private String call(Command command, Object... arguments) {
-        Response response = await(reader.send(Request.cmd(command, arguments)));
+        Response response = reader.send(Request.cmd(command, arguments)).await();
         return String.valueOf(response);
     }
 

@@ -18,6 +18,7 @@ import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,14 +34,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The configuration in a real Redis server, which is killed and started again. */
 @Timeout(120)
+@ExtendWith(VertxExtension.class)
 class ConfigurationTest {
     private static final String RATE = "participants.rate";
 
-    private final Vertx vertx = Vertx.vertx();
     private final List<ProcessConfiguration> processes = new ArrayList<>();
     private final BlockingQueue<Integer> rates = new LinkedBlockingQueue<>();
 
@@ -52,7 +54,7 @@ class ConfigurationTest {
     private ConfigurationService unchecked;
 
     @BeforeEach
-    void start() {
+    void start(Vertx vertx) {
         server = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp()).start();
         RedisLink link = RedisLink.open(
                 vertx, RedisAddress.parse(server.url()), Duration.ofSeconds(5), opened -> Future.succeededFuture());
@@ -70,8 +72,7 @@ class ConfigurationTest {
 
     @AfterEach
     void close() {
-        processes.forEach(process -> join(process.close()));
-        join(vertx.close());
+        processes.forEach(process -> process.close().await());
         server.close();
     }
 
@@ -92,20 +93,22 @@ class ConfigurationTest {
     void anInvalidValueIsRefusedWithAllFaultsAndNothingChanges() {
         process(Settings.of(Map.of()));
 
-        ChangeResult result = join(configuration.change(
-                Map.of(
-                        RATE,
-                        Optional.of("-1"),
-                        "participants.stocks",
-                        Optional.of("many"),
-                        "participants.seed",
-                        Optional.of("7"),
-                        "participants.sed",
-                        Optional.of("7"),
-                        "database.url",
-                        Optional.of("postgresql://localhost/bourse")),
-                "anna",
-                OptionalLong.empty()));
+        ChangeResult result = configuration
+                .change(
+                        Map.of(
+                                RATE,
+                                Optional.of("-1"),
+                                "participants.stocks",
+                                Optional.of("many"),
+                                "participants.seed",
+                                Optional.of("7"),
+                                "participants.sed",
+                                Optional.of("7"),
+                                "database.url",
+                                Optional.of("postgresql://localhost/bourse")),
+                        "anna",
+                        OptionalLong.empty())
+                .await();
 
         assertThat(((Refused) result).faults())
                 .hasSize(4)
@@ -113,7 +116,7 @@ class ConfigurationTest {
                 .anySatisfy(fault -> assertThat(fault).endsWith("did you mean participants.seed?"))
                 .anySatisfy(fault -> assertThat(fault).startsWith("participants.rate: '-1' (configuration in Redis)"))
                 .anySatisfy(fault -> assertThat(fault).startsWith("participants.stocks: 'many'"));
-        assertThat(join(configuration.read())).isEqualTo(Configuration.EMPTY);
+        assertThat(configuration.read().await()).isEqualTo(Configuration.EMPTY);
         assertThat(rates).isEmpty();
     }
 
@@ -121,13 +124,15 @@ class ConfigurationTest {
     void aValueThatNobodyCanCheckIsRefused() {
         process(Settings.of(Map.of()));
 
-        assertThat(join(unchecked.change(
-                        Map.of("web.port", Optional.of("none"), RATE, Optional.of("200")),
-                        "anna",
-                        OptionalLong.empty())))
+        assertThat(unchecked
+                        .change(
+                                Map.of("web.port", Optional.of("none"), RATE, Optional.of("200")),
+                                "anna",
+                                OptionalLong.empty())
+                        .await())
                 .isEqualTo(new Refused(List.of("web.port cannot be checked, because no running process reads it,"
                         + " start one, or use './bourse config set'")));
-        assertThat(join(unchecked.read())).isEqualTo(Configuration.EMPTY);
+        assertThat(unchecked.read().await()).isEqualTo(Configuration.EMPTY);
     }
 
     @Test
@@ -155,12 +160,12 @@ class ConfigurationTest {
                     "user " + user,
                     OptionalLong.empty()));
         }
-        join(Future.all(changes));
+        Future.all(changes).await();
 
-        Configuration last = join(configuration.read());
+        Configuration last = configuration.read().await();
         assertThat(last.version()).isEqualTo(20);
         assertThat(last.values().get(RATE)).isEqualTo(last.values().get("participants.seed"));
-        assertThat(join(configuration.history(0, 100)))
+        assertThat(configuration.history(0, 100).await())
                 .hasSize(20)
                 .allSatisfy(change -> assertThat(change.values())
                         .hasSize(2)
@@ -173,9 +178,11 @@ class ConfigurationTest {
         set(RATE, "200");
         set(RATE, "300");
 
-        assertThat(join(configuration.change(Map.of(RATE, Optional.of("400")), "anna", OptionalLong.of(1))))
+        assertThat(configuration
+                        .change(Map.of(RATE, Optional.of("400")), "anna", OptionalLong.of(1))
+                        .await())
                 .isEqualTo(new Conflict(1, 2));
-        assertThat(join(configuration.read()).values()).containsEntry(RATE, "300");
+        assertThat(configuration.read().await().values()).containsEntry(RATE, "300");
     }
 
     @Test
@@ -197,7 +204,7 @@ class ConfigurationTest {
 
     private void process(Settings settings) {
         follow(open(), settings);
-        while (!join(configuration.processes()).contains("test-1")) {
+        while (!configuration.processes().await().contains("test-1")) {
             Thread.onSpinWait();
         }
     }
@@ -224,7 +231,9 @@ class ConfigurationTest {
     }
 
     private ChangeResult set(String key, String value) {
-        return join(configuration.change(Map.of(key, Optional.of(value)), "anna", OptionalLong.empty()));
+        return configuration
+                .change(Map.of(key, Optional.of(value)), "anna", OptionalLong.empty())
+                .await();
     }
 
     private ChangeResult setWhenConnected(String key, String value) {
@@ -235,12 +244,5 @@ class ConfigurationTest {
                 Thread.onSpinWait();
             }
         }
-    }
-
-    private static <T> T join(Future<T> future) {
-        return future.toCompletionStage()
-                .toCompletableFuture()
-                .orTimeout(30, TimeUnit.SECONDS)
-                .join();
     }
 }

@@ -9,6 +9,7 @@ import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.redis.RedisLink;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
 import java.io.IOException;
@@ -20,22 +21,24 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The connection returns after a crash of Redis, with its subscriptions. */
 @Timeout(180)
+@ExtendWith(VertxExtension.class)
 class RedisLinkTest {
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
 
     @TempDir
     Path folder;
 
-    @AfterEach
-    void close() {
-        join(vertx.close());
+    @BeforeEach
+    void start(Vertx vertx) {
+        this.vertx = vertx;
     }
 
     @Test
@@ -43,8 +46,8 @@ class RedisLinkTest {
         try (EmbeddedRedis server = EmbeddedRedis.at(folder, FreePorts.tcp()).start()) {
             RedisLink link = open(server);
             awaitConnection(link, 1);
-            assertThat(join(link.batch(List.of(
-                                    Request.cmd(Command.SET, "name", "seven"), Request.cmd(Command.GET, "name"))))
+            assertThat(link.batch(List.of(Request.cmd(Command.SET, "name", "seven"), Request.cmd(Command.GET, "name")))
+                            .await()
                             .getLast()
                             .toString())
                     .isEqualTo("seven");
@@ -53,8 +56,9 @@ class RedisLinkTest {
             server.start();
             awaitConnection(link, 2);
 
-            join(link.send(Request.cmd(Command.SET, "name", "eight")));
-            assertThat(String.valueOf(join(link.send(Request.cmd(Command.GET, "name")))))
+            link.send(Request.cmd(Command.SET, "name", "eight")).await();
+            assertThat(String.valueOf(
+                            link.send(Request.cmd(Command.GET, "name")).await()))
                     .isEqualTo("eight");
         }
     }
@@ -65,8 +69,9 @@ class RedisLinkTest {
             RedisLink link = open(server);
             awaitConnection(link, 1);
 
-            join(link.send(Request.cmd(Command.SET, "name", "seven")));
-            assertThatThrownBy(() -> join(link.send(Request.cmd(Command.INCR, "name"))))
+            link.send(Request.cmd(Command.SET, "name", "seven")).await();
+            assertThatThrownBy(
+                            () -> link.send(Request.cmd(Command.INCR, "name")).await())
                     .hasMessageContaining("not an integer");
             assertThat(link.isConnected()).isTrue();
         }
@@ -96,7 +101,9 @@ class RedisLinkTest {
             awaitConnection(subscriber, 2);
             awaitConnection(publisher, 1);
 
-            join(publisher.send(Request.cmd(Command.PUBLISH, "news", "after the crash")));
+            publisher
+                    .send(Request.cmd(Command.PUBLISH, "news", "after the crash"))
+                    .await();
 
             assertThat(messages.poll(10, TimeUnit.SECONDS)).isEqualTo("after the crash");
         }
@@ -119,7 +126,8 @@ class RedisLinkTest {
                     vertx, RedisAddress.parse(url), Duration.ofSeconds(5), connection -> Future.succeededFuture());
             awaitConnection(link, 1);
 
-            assertThat(String.valueOf(join(link.send(Request.cmd(Command.ACL, "WHOAMI")))))
+            assertThat(String.valueOf(
+                            link.send(Request.cmd(Command.ACL, "WHOAMI")).await()))
                     .isEqualTo("reader");
         }
     }
@@ -146,12 +154,5 @@ class RedisLinkTest {
             assertThat(System.nanoTime()).as("connected").isLessThan(end);
             Thread.onSpinWait();
         }
-    }
-
-    private static <T> T join(Future<T> future) {
-        return future.toCompletionStage()
-                .toCompletableFuture()
-                .orTimeout(30, TimeUnit.SECONDS)
-                .join();
     }
 }

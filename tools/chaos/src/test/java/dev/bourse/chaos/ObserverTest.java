@@ -22,19 +22,20 @@ class ObserverTest {
     @Test
     void repeatedAndStaleBatchesAreCountedAndMissingOnesAreReadFromTheLog() {
         try (TestNode node = TestNode.alone()) {
-            TestNode.await(node.node().logs().signals().open(PARTITION, 5));
+            node.node().logs().signals().open(PARTITION, 5).await();
             for (long sequence = 1; sequence <= 4; sequence++) {
                 SignalBatch batch = batch(5, sequence);
-                TestNode.await(node.node()
+                node.node()
                         .logs()
                         .signals()
                         .append(
                                 PARTITION,
                                 5,
                                 List.of(new LogEntry(sequence, BatchCodec.encode(batch), new byte[0])),
-                                Optional.empty()));
+                                Optional.empty())
+                        .await();
             }
-            Observer observer = TestNode.await(Observer.on(node.node()));
+            Observer observer = Observer.on(node.node()).await();
             Eventually.equal(4L, () -> observer.count().signals());
 
             publish(node, batch(5, 4));

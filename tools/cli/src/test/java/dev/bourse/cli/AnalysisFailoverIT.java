@@ -1,6 +1,5 @@
 package dev.bourse.cli;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.classification.ClassificationGroup;
@@ -67,10 +66,11 @@ class AnalysisFailoverIT {
     void start() {
         observer = started();
         node = observer.node();
-        instruments = await(node.instruments()
+        instruments = node.instruments()
                 .addAll(IntStream.range(0, INSTRUMENTS)
                         .mapToObj(number -> new InstrumentDraft("S" + number, 2, 0, 1, 1, 0))
-                        .toList()));
+                        .toList())
+                .await();
         signals = new FollowedSignals(node);
         data = new SimulatedData(node, instruments);
     }
@@ -125,17 +125,18 @@ class AnalysisFailoverIT {
         TestNode started = cluster.start("test");
         running.add(started);
         for (Group group : groups) {
-            await(group.deploy(
-                    started.node(),
-                    Settings.of(Map.of(
-                            "state.checkpoint",
-                            "20ms",
-                            "state.window",
-                            "8",
-                            "classification.engines",
-                            String.join(",", ENGINES),
-                            "classification.model-payload",
-                            payload.toString()))));
+            group.deploy(
+                            started.node(),
+                            Settings.of(Map.of(
+                                    "state.checkpoint",
+                                    "20ms",
+                                    "state.window",
+                                    "8",
+                                    "classification.engines",
+                                    String.join(",", ENGINES),
+                                    "classification.model-payload",
+                                    payload.toString())))
+                    .await();
         }
         return started;
     }
@@ -196,11 +197,12 @@ class AnalysisFailoverIT {
                 // The owner rejects queries until it is up to date.
                 Eventually.equal(
                         expected.bars(instrument.id(), BarSize.MINUTE),
-                        () -> await(node.vertx()
+                        () -> node.vertx()
                                 .eventBus()
                                 .<JsonObject>request(Stage.STATES.query(partition), query)
                                 .map(answer -> answer.body().getJsonArray("bars"))
-                                .otherwise(new JsonArray())));
+                                .otherwise(new JsonArray())
+                                .await());
             }
         }
     }

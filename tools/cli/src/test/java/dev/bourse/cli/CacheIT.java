@@ -1,6 +1,5 @@
 package dev.bourse.cli;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.classification.ClassificationGroup;
@@ -53,10 +52,11 @@ class CacheIT {
         TestNode observer = cluster.start("test");
         running.add(observer);
         node = observer.node();
-        List<Instrument> instruments = await(node.instruments()
+        List<Instrument> instruments = node.instruments()
                 .addAll(IntStream.range(0, INSTRUMENTS)
                         .mapToObj(number -> new InstrumentDraft("S" + number, 2, 0, 1, 1, 0))
-                        .toList()));
+                        .toList())
+                .await();
         data = new SimulatedData(node, instruments);
         signals = new FollowedSignals(node);
     }
@@ -161,9 +161,11 @@ class CacheIT {
         TestNode started = cluster.start("test");
         running.add(started);
         for (Group group : List.of(new StateGroup(), new ClassificationGroup())) {
-            await(group.deploy(
-                    started.node(),
-                    Settings.of(Map.of("redis.url", url, "cache.flush-interval", "50ms", "state.checkpoint", "20ms"))));
+            group.deploy(
+                            started.node(),
+                            Settings.of(Map.of(
+                                    "redis.url", url, "cache.flush-interval", "50ms", "state.checkpoint", "20ms")))
+                    .await();
         }
         return started;
     }

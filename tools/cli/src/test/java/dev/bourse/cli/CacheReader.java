@@ -1,7 +1,5 @@
 package dev.bourse.cli;
 
-import static dev.bourse.platform.cluster.TestNode.await;
-
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
 import dev.bourse.platform.cluster.Eventually;
@@ -41,11 +39,12 @@ final class CacheReader {
         for (int number = 0; number < EmbeddedSentinels.SENTINELS; number++) {
             RedisLink sentinel = open(vertx, servers.sentinelUrl(number));
             Eventually.equal(List.of("1", "2"), () -> {
-                Map<String, String> master = map(await(sentinel.send(Request.cmd(Command.SENTINEL, "MASTER", "bourse"))
-                        .otherwise((Response) null)));
+                Map<String, String> master = map(sentinel.send(Request.cmd(Command.SENTINEL, "MASTER", "bourse"))
+                        .otherwise((Response) null)
+                        .await());
                 return List.of(master.getOrDefault("num-slaves", ""), master.getOrDefault("num-other-sentinels", ""));
             });
-            await(sentinel.close());
+            sentinel.close().await();
         }
     }
 
@@ -53,9 +52,10 @@ final class CacheReader {
     void awaitReplica() {
         Eventually.equal(
                 true,
-                () -> await(link.send(Request.cmd(Command.INFO, "replication"))
+                () -> link.send(Request.cmd(Command.INFO, "replication"))
                         .map(info -> String.valueOf(info).contains("state=online"))
-                        .otherwise(false)));
+                        .otherwise(false)
+                        .await());
     }
 
     /** Starts to receive the channel {@code signals}. The list grows with each message. */
@@ -119,7 +119,9 @@ final class CacheReader {
     }
 
     private Map<String, String> hash(String key) {
-        return map(await(link.send(Request.cmd(Command.HGETALL, key)).otherwise((Response) null)));
+        return map(link.send(Request.cmd(Command.HGETALL, key))
+                .otherwise((Response) null)
+                .await());
     }
 
     private static Map<String, String> map(Response response) {

@@ -3,7 +3,6 @@ package dev.bourse.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.platform.cluster.Eventually;
-import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.store.ProcessConfiguration;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.redis.RedisAddress;
@@ -13,6 +12,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
 import java.io.IOException;
@@ -26,9 +26,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator changes the configuration of the running system by REST, with a real Redis server. */
+@ExtendWith(VertxExtension.class)
 class ConfigurationIT {
     private static final String CALLER_RATE = "gateway.caller-rate";
 
@@ -39,7 +41,7 @@ class ConfigurationIT {
     private String token = "";
 
     @Test
-    void anOperatorChangesTheRunningSystem() throws IOException {
+    void anOperatorChangesTheRunningSystem(Vertx vertx) throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp())
                         .start();
                 LiveMarket market = LiveMarket.start(folder, Map.of("redis.url", redis.url()))) {
@@ -56,7 +58,7 @@ class ConfigurationIT {
                             new JsonObject().put("user", "operator").put("password", password))
                     .getString("accessToken");
 
-            copyOfTheMarketIs(10, redis);
+            copyOfTheMarketIs(vertx, 10, redis);
             // At first, no process has subscribed yet, and nobody can check the value.
             Eventually.equal(
                     true,
@@ -70,20 +72,20 @@ class ConfigurationIT {
                     .isEqualTo(new JsonObject().put("version", 1).put("notes", new JsonArray()));
             Eventually.equal(429, () -> call("GET", "v1/configuration/history").getInteger("status", 200));
 
-            TestNode.await(configuration.close());
+            configuration.close().await();
         }
     }
 
-    private static void copyOfTheMarketIs(int instruments, EmbeddedRedis redis) {
-        Vertx vertx = Vertx.vertx();
+    private static void copyOfTheMarketIs(Vertx vertx, int instruments, EmbeddedRedis redis) {
         RedisLink link = RedisLink.open(
                 vertx, RedisAddress.parse(redis.url()), Duration.ofSeconds(5), opened -> Future.succeededFuture());
         Eventually.equal(true, link::isConnected);
         Eventually.equal(
                 instruments,
-                () -> TestNode.await(link.send(Request.cmd(Command.HLEN).arg("exchange:instruments")))
+                () -> link.send(Request.cmd(Command.HLEN).arg("exchange:instruments"))
+                        .await()
                         .toInteger());
-        TestNode.await(vertx.close());
+        link.close().await();
     }
 
     private JsonObject change(String key, String value) {

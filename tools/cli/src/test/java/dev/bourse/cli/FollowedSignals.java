@@ -1,7 +1,5 @@
 package dev.bourse.cli;
 
-import static dev.bourse.platform.cluster.TestNode.await;
-
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
@@ -40,12 +38,13 @@ final class FollowedSignals {
                         slice.entries().stream()
                                 .map(entry -> (SignalBatch) BatchCodec.decode(ByteBuffer.wrap(entry.batch())))
                                 .toList()));
-        await(new BatchFollower<>(node.vertx(), Stage.SIGNALS, partition, log, FlowCounters.NONE, batch -> {
+        new BatchFollower<>(node.vertx(), Stage.SIGNALS, partition, log, FlowCounters.NONE, batch -> {
                     synchronized (batches) {
                         batches.add(batch);
                     }
                 })
-                .registered());
+                .registered()
+                .await();
     }
 
     /** The signals of a partition so far. */

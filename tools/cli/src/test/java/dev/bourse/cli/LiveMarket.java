@@ -50,7 +50,7 @@ final class LiveMarket implements AutoCloseable {
             throw new IllegalStateException(settings.faults().toString());
         }
         for (Group group : groups.reversed()) {
-            TestNode.await(group.deploy(node.node(), settings));
+            group.deploy(node.node(), settings).await();
         }
     }
 
@@ -69,7 +69,7 @@ final class LiveMarket implements AutoCloseable {
 
     @Override
     public void close() {
-        groups.reversed().forEach(group -> TestNode.await(group.stop()));
+        groups.reversed().forEach(group -> group.stop().await());
         node.close();
         database.close();
     }

@@ -1,7 +1,5 @@
 package dev.bourse.cli;
 
-import static dev.bourse.platform.cluster.TestNode.await;
-
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.StateColumns;
@@ -41,11 +39,12 @@ final class LiveStates {
     }
 
     private static Optional<StateBatch> latest(Node node, int partition) {
-        return await(node.vertx()
+        return node.vertx()
                 .eventBus()
                 .<StateBatch>request(Stage.STATES.query(partition), new JsonObject().put("op", "latest"))
                 .map(answer -> Optional.of(answer.body()))
-                .otherwise(Optional.empty()));
+                .otherwise(Optional.empty())
+                .await();
     }
 
     private static Map<String, String> state(StateBatch batch, int index, StateColumns columns, Instrument instrument) {

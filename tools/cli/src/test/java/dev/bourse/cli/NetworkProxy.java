@@ -1,7 +1,5 @@
 package dev.bourse.cli;
 
-import static dev.bourse.platform.cluster.TestNode.await;
-
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
@@ -34,7 +32,7 @@ final class NetworkProxy implements AutoCloseable {
     /** Listens on a free port. */
     static NetworkProxy to(Vertx vertx, int target) {
         NetworkProxy proxy = new NetworkProxy(vertx, target);
-        await(proxy.server.listen(0, "127.0.0.1"));
+        proxy.server.listen(0, "127.0.0.1").await();
         return proxy;
     }
 
@@ -55,8 +53,8 @@ final class NetworkProxy implements AutoCloseable {
 
     @Override
     public void close() {
-        await(server.close());
-        await(client.close());
+        server.close().await();
+        client.close().await();
     }
 
     private void join(NetSocket inbound, NetSocket outbound) {

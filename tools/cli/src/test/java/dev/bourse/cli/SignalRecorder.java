@@ -27,10 +27,11 @@ final class SignalRecorder {
         Vertx vertx = node.node().vertx();
         for (int partition = 0; partition < node.node().partitions().count(); partition++) {
             InboundSequence sequence = new InboundSequence();
-            TestNode.await(vertx.eventBus()
+            vertx.eventBus()
                     .<SignalBatch>consumer(
                             Stage.SIGNALS.address(partition), message -> recorder.take(message.body(), sequence))
-                    .completion());
+                    .completion()
+                    .await();
         }
         return recorder;
     }

@@ -1,7 +1,5 @@
 package dev.bourse.cli;
 
-import static dev.bourse.platform.cluster.TestNode.await;
-
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.BatchHeader;
@@ -47,16 +45,17 @@ final class SimulatedData {
         this.node = node;
         this.instruments = instruments;
         for (int partition = 0; partition < node.partitions().count(); partition++) {
-            await(node.logs().ticks().open(partition, EPOCH));
+            node.logs().ticks().open(partition, EPOCH).await();
             sent.put(partition, new ArrayList<>());
-            await(node.vertx()
+            node.vertx()
                     .eventBus()
                     .<JsonObject>consumer(
                             "derived." + partition,
                             request -> node.vertx()
                                     .executeBlocking(() -> addIndexTicks(request.body()))
                                     .onSuccess(request::reply))
-                    .completion());
+                    .completion()
+                    .await();
         }
     }
 
@@ -137,9 +136,10 @@ final class SimulatedData {
         TickBatch batch = ticks.build(new BatchHeader(partition, EPOCH, sequence, watermark, 1, 1));
         sent.computeIfAbsent(partition, none -> new ArrayList<>()).add(batch);
         LogEntry entry = new LogEntry(sequence, BatchCodec.encode(batch), new byte[0]);
-        AppendResult result = await(node.logs()
+        AppendResult result = node.logs()
                 .ticks()
-                .append(partition, EPOCH, List.of(entry), Optional.of(new LogMark(sequence, new byte[0]))));
+                .append(partition, EPOCH, List.of(entry), Optional.of(new LogMark(sequence, new byte[0])))
+                .await();
         if (result.outcome() != AppendResult.Outcome.APPENDED) {
             throw new AssertionError(entry + ": " + result);
         }

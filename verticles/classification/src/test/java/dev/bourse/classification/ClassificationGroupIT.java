@@ -1,6 +1,5 @@
 package dev.bourse.classification;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -47,7 +46,9 @@ class ClassificationGroupIT {
 
     @BeforeEach
     void addTwoInstrumentsOfOnePartition() {
-        acme = await(node.instruments().add(new InstrumentDraft("ACME", 2, 0, 1, 1, 0)));
+        acme = node.instruments()
+                .add(new InstrumentDraft("ACME", 2, 0, 1, 1, 0))
+                .await();
         partition = node.partitions().of(acme.id());
         neighbour = add("OTHER0");
         for (int number = 1; node.partitions().of(neighbour.id()) != partition; number++) {
@@ -58,7 +59,7 @@ class ClassificationGroupIT {
     @AfterEach
     void stop() {
         testNode.close();
-        await(group.stop());
+        group.stop().await();
     }
 
     @Test
@@ -152,7 +153,7 @@ class ClassificationGroupIT {
         stage.send(new State(acme, 1, 121));
         assertThat(found(stage.signals())).containsExactly("ACME 1");
 
-        await(node.instruments().remove("ACME"));
+        node.instruments().remove("ACME").await();
         Eventually.equal(true, () -> {
             if (stage.ready()) {
                 stage.send(new State(acme, 2, 121)); // the same class gives no signal
@@ -176,7 +177,7 @@ class ClassificationGroupIT {
         StateStage stage = new StateStage(node, partition, WINDOW);
         stage.send(new State(acme, 1, 105), new State(acme, 2, 121), new State(acme, 3, 122));
         stage.signals();
-        await(group.stop());
+        group.stop().await();
         assertThat(Files.readAllLines(file))
                 .containsExactly("signal time=1700000000000 symbol=ACME sequence=2 engine=range version=1"
                         + " class=NEW_HIGH strength=1000 last=1.21 maximum=1.10 minimum=1.00");
@@ -204,7 +205,9 @@ class ClassificationGroupIT {
     }
 
     private Instrument add(String symbol) {
-        return await(node.instruments().add(new InstrumentDraft(symbol, 2, 0, 1, 1, 0)));
+        return node.instruments()
+                .add(new InstrumentDraft(symbol, 2, 0, 1, 1, 0))
+                .await();
     }
 
     private void deploy(String... settings) {
@@ -212,7 +215,7 @@ class ClassificationGroupIT {
         for (int i = 0; i < settings.length; i += 2) {
             values.put(settings[i], settings[i + 1]);
         }
-        await(group.deploy(node, Settings.of(values)));
+        group.deploy(node, Settings.of(values)).await();
     }
 
     /** Records the signals and acknowledgements that the group sends from now on, in their order. */

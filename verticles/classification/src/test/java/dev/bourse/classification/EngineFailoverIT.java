@@ -1,6 +1,5 @@
 package dev.bourse.classification;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.classification.StateStage.State;
@@ -16,6 +15,8 @@ import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.log.LogEntry;
+import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -27,9 +28,11 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The process of an engine is killed while a new version takes over, and no state is missed. */
+@ExtendWith(VertxExtension.class)
 class EngineFailoverIT {
     private static final int PARTITIONS = 4;
     private static final int WINDOW = 8;
@@ -64,9 +67,9 @@ class EngineFailoverIT {
     }
 
     @Test
-    void everyTenthTickGivesOneSignalAlthoughAProcessIsKilledDuringAChangeOfVersions() throws Exception {
+    void everyTenthTickGivesOneSignalAlthoughAProcessIsKilledDuringAChangeOfVersions(Vertx vertx) throws Exception {
         TestNode.TestCluster cluster = TestNode.cluster().with("cluster.partitions", String.valueOf(PARTITIONS));
-        try (TestRegistry registry = new TestRegistry(folder);
+        try (TestRegistry registry = new TestRegistry(vertx, folder);
                 TestNode front = cluster.start("state");
                 TestNode first = cluster.start("classification");
                 TestNode second = cluster.start("classification")) {
@@ -105,7 +108,7 @@ class EngineFailoverIT {
     }
 
     private void deploy(TestNode node, TestRegistry registry) {
-        await(new ClassificationGroup(() -> EngineLoader.of(List.of(new RangeEngine.Factory(), new StepEngine())))
+        new ClassificationGroup(() -> EngineLoader.of(List.of(new RangeEngine.Factory(), new StepEngine())))
                 .deploy(
                         node.node(),
                         Settings.of(Map.of(
@@ -116,12 +119,15 @@ class EngineFailoverIT {
                                 "classification.shadow-time",
                                 "0s",
                                 "redis.url",
-                                registry.url()))));
+                                registry.url())))
+                .await();
     }
 
     private void addInstruments(Node node) {
         for (int number = 0; flows.size() < PARTITIONS; number++) {
-            Instrument added = await(node.instruments().add(new InstrumentDraft("S" + number, 2, 0, 1, 1, 0)));
+            Instrument added = node.instruments()
+                    .add(new InstrumentDraft("S" + number, 2, 0, 1, 1, 0))
+                    .await();
             flows.computeIfAbsent(
                     node.partitions().of(added.id()),
                     partition -> new Flow(added, new StateStage(node, partition, WINDOW), new ArrayList<>()));
@@ -164,7 +170,7 @@ class EngineFailoverIT {
     }
 
     private static List<LogEntry> read(Node node, int partition, long after) {
-        return await(node.logs().signals().read(partition, after)).entries();
+        return node.logs().signals().read(partition, after).await().entries();
     }
 
     /** The first signal has the class in which the engine found the instrument. The others are at each tenth tick. */

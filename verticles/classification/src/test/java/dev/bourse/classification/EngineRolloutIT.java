@@ -1,6 +1,5 @@
 package dev.bourse.classification;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.classification.StateStage.State;
@@ -13,6 +12,8 @@ import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
+import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +21,11 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Engines are added, replaced and removed while states flow, and no state is missed. */
+@ExtendWith(VertxExtension.class)
 class EngineRolloutIT {
     private static final int WINDOW = 8;
 
@@ -38,8 +41,8 @@ class EngineRolloutIT {
     private long signalled;
 
     @BeforeEach
-    void start() {
-        registry = new TestRegistry(folder);
+    void start(Vertx vertx) {
+        registry = new TestRegistry(vertx, folder);
         startProcess();
     }
 
@@ -47,25 +50,28 @@ class EngineRolloutIT {
         testNode = TestNode.alone();
         Node node = testNode.node();
         group = new ClassificationGroup(() -> EngineLoader.of(List.of(new RangeEngine.Factory(), new LimitEngine())));
-        await(group.deploy(
-                node,
-                Settings.of(Map.of(
-                        "classification.engines",
-                        "range",
-                        "classification.payload-folder",
-                        folder.resolve("payloads").toString(),
-                        "classification.shadow-time",
-                        "0s",
-                        "redis.url",
-                        registry.url()))));
-        acme = await(node.instruments().add(new InstrumentDraft("ACME", 2, 0, 1, 1, 0)));
+        group.deploy(
+                        node,
+                        Settings.of(Map.of(
+                                "classification.engines",
+                                "range",
+                                "classification.payload-folder",
+                                folder.resolve("payloads").toString(),
+                                "classification.shadow-time",
+                                "0s",
+                                "redis.url",
+                                registry.url())))
+                .await();
+        acme = node.instruments()
+                .add(new InstrumentDraft("ACME", 2, 0, 1, 1, 0))
+                .await();
         stage = new StateStage(node, node.partitions().of(acme.id()), WINDOW);
     }
 
     @AfterEach
     void stop() {
         testNode.close();
-        await(group.stop());
+        group.stop().await();
         registry.close();
     }
 
@@ -106,7 +112,7 @@ class EngineRolloutIT {
         registry.put(LimitEngine.ID, "100");
         assertThat(sendUntil("limit", "100", 105)).isEqualTo("ABOVE");
         testNode.close();
-        await(group.stop());
+        group.stop().await();
 
         startProcess();
 

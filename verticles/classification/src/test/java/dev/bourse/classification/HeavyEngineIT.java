@@ -1,6 +1,5 @@
 package dev.bourse.classification;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.classification.StateStage.State;
@@ -42,22 +41,28 @@ class HeavyEngineIT {
     @BeforeEach
     void start() throws IOException {
         Path payload = Files.createFile(folder.resolve("gate.bin"));
-        await(group.deploy(
-                node,
-                Settings.of(Map.of(
-                        "classification.engines", "range,gate", "classification.gate-payload", payload.toString()))));
+        group.deploy(
+                        node,
+                        Settings.of(Map.of(
+                                "classification.engines",
+                                "range,gate",
+                                "classification.gate-payload",
+                                payload.toString())))
+                .await();
     }
 
     @AfterEach
     void stop() {
         gate.open(MANY);
         testNode.close();
-        await(group.stop());
+        group.stop().await();
     }
 
     @Test
     void cheapEnginesContinueInOrderWhileAHeavyEngineFillsTheWindow() throws InterruptedException {
-        Instrument acme = await(node.instruments().add(new InstrumentDraft("ACME", 2, 0, 1, 1, 0)));
+        Instrument acme = node.instruments()
+                .add(new InstrumentDraft("ACME", 2, 0, 1, 1, 0))
+                .await();
         StateStage stage = new StateStage(node, node.partitions().of(acme.id()), WINDOW);
 
         stage.send(new State(acme, 1, 120));

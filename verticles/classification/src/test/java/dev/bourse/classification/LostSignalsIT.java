@@ -1,6 +1,5 @@
 package dev.bourse.classification;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.classification.StateStage.State;
@@ -40,14 +39,20 @@ final class LostSignalsIT {
         ClassificationGroup group = new ClassificationGroup();
         try (TestNode test = TestNode.cluster().with("cluster.partitions", "1").start("classification")) {
             Node node = test.node();
-            Instrument acme = await(node.instruments().add(new InstrumentDraft("ACME", 2, 0, 1, 1, 0)));
+            Instrument acme = node.instruments()
+                    .add(new InstrumentDraft("ACME", 2, 0, 1, 1, 0))
+                    .await();
             byte[] classes = new ClassificationCheckpoint(
                             0, List.of(new EngineIdentity("range", "1", "aa")), Map.of(), signalsBefore)
                     .bytes();
-            await(node.logs().checkpoints("classification").open(0, 1));
-            await(node.logs().checkpoints("classification").store(0, 1, new Checkpoint(STATES, classes), STATES));
-            await(group.deploy(node, Settings.of(Map.of("classification.engines", "range")))
-                    .mapEmpty());
+            node.logs().checkpoints("classification").open(0, 1).await();
+            node.logs()
+                    .checkpoints("classification")
+                    .store(0, 1, new Checkpoint(STATES, classes), STATES)
+                    .await();
+            group.deploy(node, Settings.of(Map.of("classification.engines", "range")))
+                    .mapEmpty()
+                    .await();
 
             StateStage stage = new StateStage(node, 0, 4, STATES);
             stage.send(new State(acme, 1, 121));
@@ -59,7 +64,7 @@ final class LostSignalsIT {
             assertThat(stage.signals().header().sequence()).isEqualTo(after + 1);
             assertThat(test.telemetry().scrape()).contains("bourse_classification_log_gone_total " + lostLogs + ".0");
         } finally {
-            await(group.stop());
+            group.stop().await();
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.bourse.classification;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.classification.checkpoint.SignalProgress;
@@ -45,14 +44,15 @@ final class SignalFailoverIT {
                 SignalBatch batch = new SignalBatch(new BatchHeader(0, 1, sequence, 0, 0, 0), List.of(signal));
                 entries.add(new LogEntry(sequence, BatchCodec.encode(batch), SignalProgress.NONE.bytes()));
             }
-            await(node.logs().signals().open(0, 1));
-            await(node.logs().signals().append(0, 1, entries, Optional.empty()));
+            node.logs().signals().open(0, 1).await();
+            node.logs().signals().append(0, 1, entries, Optional.empty()).await();
 
-            await(group.deploy(
+            group.deploy(
                             node,
                             Settings.of(Map.of(
                                     "classification.engines", "range", "classification.recent", String.valueOf(KEPT))))
-                    .mapEmpty());
+                    .mapEmpty()
+                    .await();
             StateStage stage = new StateStage(node, 0, 4);
 
             SignalBatch answer =
@@ -64,7 +64,7 @@ final class SignalFailoverIT {
                             .getString("verdict"))
                     .isEqualTo("too-old");
         } finally {
-            await(group.stop());
+            group.stop().await();
         }
     }
 }

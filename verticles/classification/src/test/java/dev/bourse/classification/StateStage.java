@@ -1,7 +1,5 @@
 package dev.bourse.classification;
 
-import static dev.bourse.platform.cluster.TestNode.await;
-
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.LookbackField;
 import dev.bourse.market.message.Signal;
@@ -58,10 +56,11 @@ final class StateStage {
         this.node = node;
         this.partition = partition;
         this.context = node.vertx().getOrCreateContext();
-        await(node.vertx()
+        node.vertx()
                 .eventBus()
                 .<SignalBatch>consumer(Stage.SIGNALS.address(partition), message -> signals.add(message.body()))
-                .completion());
+                .completion()
+                .await();
         Promise<Void> attached = Promise.promise();
         sender = onContext(() -> {
             BatchSender<StateBatch> made =
@@ -70,7 +69,7 @@ final class StateStage {
             made.retain(RETAINED);
             return made;
         });
-        await(attached.future());
+        attached.future().await();
     }
 
     /** Sends a batch. Without states it only advances the watermark. */
@@ -117,10 +116,11 @@ final class StateStage {
     }
 
     SignalBatch query(JsonObject query) {
-        return await(node.vertx()
+        return node.vertx()
                 .eventBus()
                 .<SignalBatch>request(Stage.SIGNALS.query(partition), query)
-                .map(reply -> reply.body()));
+                .map(reply -> reply.body())
+                .await();
     }
 
     /** The explanation of the signal that the tick with this sequence has caused. */
@@ -130,26 +130,28 @@ final class StateStage {
                 Optional.of(engine),
                 Optional.of(new Signal.Cause(sequence, WATERMARK)),
                 1);
-        return await(node.vertx()
-                        .eventBus()
-                        .<JsonObject>request(
-                                Stage.SIGNALS.query(partition), request.json().put("op", "explain")))
+        return node.vertx()
+                .eventBus()
+                .<JsonObject>request(
+                        Stage.SIGNALS.query(partition), request.json().put("op", "explain"))
+                .await()
                 .body();
     }
 
     /** Code and message of a rejected query. */
     String rejection(JsonObject query) {
-        return await(node.vertx()
+        return node.vertx()
                 .eventBus()
                 .request(Stage.SIGNALS.query(partition), query)
                 .map("answered")
                 .recover(failure ->
-                        Future.succeededFuture(((ReplyException) failure).failureCode() + " " + failure.getMessage())));
+                        Future.succeededFuture(((ReplyException) failure).failureCode() + " " + failure.getMessage()))
+                .await();
     }
 
     private <T> T onContext(Supplier<T> action) {
         Promise<T> promise = Promise.promise();
         context.runOnContext(ignored -> promise.complete(action.get()));
-        return await(promise.future());
+        return promise.future().await();
     }
 }

@@ -1,7 +1,5 @@
 package dev.bourse.classification;
 
-import static dev.bourse.platform.cluster.TestNode.await;
-
 import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.classification.registry.EngineRegistry;
 import dev.bourse.classification.registry.PayloadFolder;
@@ -22,12 +20,11 @@ import java.util.List;
 
 /** A registry of engines in a real Redis. */
 final class TestRegistry implements AutoCloseable {
-    private final Vertx vertx = Vertx.vertx();
     private final Path folder;
     private final EmbeddedRedis server;
     private final EngineRegistry registry;
 
-    TestRegistry(Path folder) {
+    TestRegistry(Vertx vertx, Path folder) {
         this.folder = folder;
         this.server = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp()).start();
         this.registry = new EngineRegistry(
@@ -62,7 +59,8 @@ final class TestRegistry implements AutoCloseable {
         }
         EngineVersion version =
                 new EngineVersion(engine, text, PayloadFolder.sha256(file), bytes, List.of(), "", List.of());
-        await(registry.put(version, offset -> Future.succeededFuture(chunk(start, offset, bytes)), 0, stored -> {}));
+        registry.put(version, offset -> Future.succeededFuture(chunk(start, offset, bytes)), 0, stored -> {})
+                .await();
     }
 
     private static Buffer chunk(byte[] start, long offset, long bytes) {
@@ -71,17 +69,16 @@ final class TestRegistry implements AutoCloseable {
     }
 
     void remove(String engine) {
-        await(registry.remove(engine));
+        registry.remove(engine).await();
     }
 
     /** What people see about the engine. */
     String report(String engine) {
-        return await(registry.reports()).getOrDefault(engine, "");
+        return registry.reports().await().getOrDefault(engine, "");
     }
 
     @Override
     public void close() {
-        await(vertx.close());
         server.close();
     }
 }

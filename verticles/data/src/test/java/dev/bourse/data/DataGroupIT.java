@@ -35,7 +35,7 @@ final class DataGroupIT {
         group.check(settings);
         assertThat(settings.faults()).isEmpty();
         TickCollector collector = new TickCollector(test.node());
-        TestNode.await(group.deploy(test.node(), settings).mapEmpty());
+        group.deploy(test.node(), settings).mapEmpty().await();
         return collector;
     }
 
@@ -58,11 +58,12 @@ final class DataGroupIT {
                         new Tick("ABC", 2, 1_200_001_003_000L, 125, 30));
         assertThat(collector.of("XYZ")).containsExactly(new Tick("XYZ", 1, 1_200_001_001_000L, 2, 20));
         Eventually.equal(1_200_001_020_000L, () -> collector.watermark(63));
-        var report = TestNode.await(test.node()
+        var report = test.node()
                 .vertx()
                 .eventBus()
                 .<JsonObject>request(DataVerticle.reportAddress(test.node()), "")
-                .map(Message::body));
+                .map(Message::body)
+                .await();
         assertThat(report.getJsonObject("file").getJsonObject("rejected").getMap())
                 .isEqualTo(Map.of("price", 1L));
     }

@@ -57,7 +57,7 @@ final class ExchangeFailoverIT {
         DataGroup group = new DataGroup();
         group.check(settings);
         assertThat(settings.faults()).isEmpty();
-        TestNode.await(group.deploy(node.node(), settings).mapEmpty());
+        group.deploy(node.node(), settings).mapEmpty().await();
     }
 
     private void trade(ExchangeClient client, int orders) {

@@ -28,7 +28,7 @@ final class FailoverIT {
         DataGroup group = new DataGroup();
         group.check(settings);
         assertThat(settings.faults()).isEmpty();
-        TestNode.await(group.deploy(node.node(), settings).mapEmpty());
+        group.deploy(node.node(), settings).mapEmpty().await();
     }
 
     private static List<Tick> expected(int symbol) {

@@ -1,6 +1,5 @@
 package dev.bourse.data;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.TickCollector.Tick;
@@ -55,12 +54,15 @@ final class FullLogIT {
     }
 
     private int run(String whenFull) {
-        await(test.node().instruments().add(new InstrumentDraft("ABC", 0, 0, 1, 1, 0)));
+        test.node().instruments().add(new InstrumentDraft("ABC", 0, 0, 1, 1, 0)).await();
         Settings settings =
                 Settings.of(Map.of("data.feed", "tcp", "data.tcp.address", "127.0.0.1:0", "data.when-full", whenFull));
         DataOptions options = DataOptions.from(settings);
         assertThat(settings.faults()).isEmpty();
-        await(test.node().vertx().deployVerticle(new DataVerticle(test.node(), options)));
+        test.node()
+                .vertx()
+                .deployVerticle(new DataVerticle(test.node(), options))
+                .await();
         return ((TcpFeed) options.feeds().getFirst()).port();
     }
 
@@ -76,7 +78,7 @@ final class FullLogIT {
             Eventually.equal(true, () -> counted("data.log.full") > 0 || answers.contains("ACK " + chunk));
             sequence = chunk;
         }
-        assertThat(await(log.head(0)).bytes()).isBetween(MOST_BYTES / 2, MOST_BYTES);
+        assertThat(log.head(0).await().bytes()).isBetween(MOST_BYTES / 2, MOST_BYTES);
         write(socket, lines(sequence, TICKS) + "BYE\n");
         return socket;
     }
@@ -120,7 +122,7 @@ final class FullLogIT {
     private int trim() {
         LogSlice slice;
         do {
-            slice = await(log.read(0, read));
+            slice = log.read(0, read).await();
             for (LogEntry entry : slice.entries()) {
                 TickBatch batch = (TickBatch) BatchCodec.decode(ByteBuffer.wrap(entry.batch()));
                 for (int i = 0; i < batch.size(); i++) {
@@ -129,7 +131,7 @@ final class FullLogIT {
                 read = entry.sequence();
             }
         } while (!slice.entries().isEmpty());
-        await(log.trim(0, read));
+        log.trim(0, read).await();
         return ticks.size();
     }
 
@@ -178,7 +180,10 @@ final class FullLogIT {
 
     @Test
     void eachTickOfADerivedTopicIsLoggedOnce() {
-        int id = await(test.node().instruments().add(new InstrumentDraft("^SPREAD", 4, 0, 1, 1, 0)))
+        int id = test.node()
+                .instruments()
+                .add(new InstrumentDraft("^SPREAD", 4, 0, 1, 1, 0))
+                .await()
                 .id();
         run("block");
         Eventually.equal(1, () -> test.node().ownership().held(DataGroup.NAME).size());
@@ -193,6 +198,10 @@ final class FullLogIT {
     }
 
     private void derive(JsonArray derived) {
-        await(test.node().vertx().eventBus().request("derived.0", JsonObject.of("ticks", derived)));
+        test.node()
+                .vertx()
+                .eventBus()
+                .request("derived.0", JsonObject.of("ticks", derived))
+                .await();
     }
 }

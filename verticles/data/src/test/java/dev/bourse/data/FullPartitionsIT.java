@@ -52,7 +52,7 @@ final class FullPartitionsIT {
         Settings settings = Settings.of(all);
         DataOptions options = DataOptions.from(settings);
         assertThat(settings.faults()).isEmpty();
-        TestNode.await(node.vertx().deployVerticle(new DataVerticle(node, options)));
+        node.vertx().deployVerticle(new DataVerticle(node, options)).await();
         return ((TcpFeed) options.feeds().getFirst()).port();
     }
 

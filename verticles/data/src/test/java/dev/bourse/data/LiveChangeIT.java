@@ -107,7 +107,7 @@ final class LiveChangeIT {
 
     private void run() {
         settings = Settings.of(SettingSources.read(List.of(), Map.of()).withShared(configuration));
-        TestNode.await(new DataGroup().deploy(test.node(), settings).mapEmpty());
+        new DataGroup().deploy(test.node(), settings).mapEmpty().await();
     }
 
     private void change(String key, String value) {

@@ -1,6 +1,5 @@
 package dev.bourse.data;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -31,7 +30,7 @@ final class LogReader {
         List<TickBatch> batches = new ArrayList<>();
         LogSlice slice;
         do {
-            slice = await(log.read(partition, batches.size()));
+            slice = log.read(partition, batches.size()).await();
             for (LogEntry entry : slice.entries()) {
                 batches.add((TickBatch) BatchCodec.decode(ByteBuffer.wrap(entry.batch())));
                 assertEquals(batches.size(), entry.sequence());

@@ -1,6 +1,5 @@
 package dev.bourse.data;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.resume.FeedPosition;
@@ -53,23 +52,24 @@ final class LoggedSenderIT {
 
     @BeforeEach
     void listen() {
-        await(node.vertx()
+        node.vertx()
                 .eventBus()
                 .<TickBatch>consumer(
                         Stage.TICKS.address(partition),
                         message -> published.add(message.body().header().sequence()))
-                .completion());
+                .completion()
+                .await();
     }
 
     private <T> T onContext(Supplier<T> action) {
         Promise<T> promise = Promise.promise();
         context.runOnContext(run -> promise.complete(action.get()));
-        return await(promise.future());
+        return promise.future().await();
     }
 
     /** Creates a sender to which a receiver has attached. */
     private LoggedSender sender(long epoch) {
-        LogHead head = await(node.logs().ticks().open(partition, epoch));
+        LogHead head = node.logs().ticks().open(partition, epoch).await();
         LoggedSender sender = onContext(() -> new LoggedSender(
                 node,
                 log,
@@ -78,7 +78,7 @@ final class LoggedSenderIT {
                 new PublishWindow(head.last(), WINDOW),
                 new LogMetrics(node.telemetry()),
                 new RecordingOwner("" + epoch)));
-        await(sender.registered());
+        sender.registered().await();
         // A previous sender that is not fenced yet may answer instead.
         Eventually.equal(epoch, () -> attach(head.last()));
         return sender;
@@ -87,10 +87,11 @@ final class LoggedSenderIT {
     private long attach(long applied) {
         JsonObject request =
                 new JsonObject().put("type", "attach").put("epoch", 0).put("sequence", applied);
-        return await(node.vertx()
+        return node.vertx()
                 .eventBus()
                 .<JsonObject>request(Stage.TICKS.control(partition), request)
-                .map(answer -> answer.body().getLong("epoch")));
+                .map(answer -> answer.body().getLong("epoch"))
+                .await();
     }
 
     private void send(LoggedSender sender) {
@@ -117,7 +118,7 @@ final class LoggedSenderIT {
         for (int i = 1; i <= WINDOW + 2; i++) {
             int sent = i;
             send(sender);
-            Eventually.equal((long) sent, () -> await(log.head(partition)).last());
+            Eventually.equal((long) sent, () -> log.head(partition).await().last());
             Eventually.equal(true, () -> onContext(sender::ready));
         }
 
@@ -125,7 +126,7 @@ final class LoggedSenderIT {
         // On a busy machine, earlier batches are published again too.
         assertThat(published.stream().distinct().limit(WINDOW).toList())
                 .isEqualTo(LongStream.rangeClosed(1, WINDOW).boxed().toList());
-        await(sender.close());
+        sender.close().await();
     }
 
     @Test
@@ -171,7 +172,7 @@ final class LoggedSenderIT {
         log.hold();
         send(sender);
         log.awaitHeld();
-        await(onContext(sender::close));
+        onContext(sender::close).await();
 
         log.release();
 
@@ -220,13 +221,13 @@ final class LoggedSenderIT {
                 new PublishWindow(0, WINDOW),
                 new LogMetrics(lost.node().telemetry()),
                 new RecordingOwner("1"))));
-        LoggedSender sender = await(created.future());
-        await(sender.registered());
+        LoggedSender sender = created.future().await();
+        sender.registered().await();
         lost.node().hazelcast().getLifecycleService().terminate();
         own.runOnContext(run -> sender.send(0, 0, Map.of(), LoggedSenderIT::empty));
 
         Eventually.equal(List.of("1 fenced"), () -> List.copyOf(events));
-        await(lost.node().vertx().close());
+        lost.node().vertx().close().await();
         assertThat(lost.node().telemetry().counter("data.log.retries", "").count())
                 .isZero();
     }

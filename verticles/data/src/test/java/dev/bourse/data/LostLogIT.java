@@ -1,6 +1,5 @@
 package dev.bourse.data;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.message.BatchCodec;
@@ -39,12 +38,15 @@ final class LostLogIT {
     void aNewLogContinuesAfterAllBatchesThatReadersCanHaveProcessed(@TempDir Path folder) throws Exception {
         try (TestNode test = TestNode.cluster().with("cluster.partitions", "1").start("data")) {
             Node node = test.node();
-            await(node.logs().checkpoints("state").open(0, 1));
-            await(node.logs().checkpoints("state").store(0, 1, new Checkpoint(CHECKPOINT, new byte[0]), CHECKPOINT));
+            node.logs().checkpoints("state").open(0, 1).await();
+            node.logs()
+                    .checkpoints("state")
+                    .store(0, 1, new Checkpoint(CHECKPOINT, new byte[0]), CHECKPOINT)
+                    .await();
             Context context = node.vertx().getOrCreateContext();
             context.runOnContext(run -> read(node));
 
-            await(new DataGroup()
+            new DataGroup()
                     .deploy(
                             node,
                             Settings.of(Map.of(
@@ -52,12 +54,13 @@ final class LostLogIT {
                                     CountedFile.write(folder, 1, ROWS).toString(),
                                     "data.file.speed",
                                     "max")))
-                    .mapEmpty());
+                    .mapEmpty()
+                    .await();
 
             long first = LostLog.beginAfter(CHECKPOINT, node.logs().ticks().mostBytes()) + 1;
             assertThat(first).isGreaterThan(SEEN);
             Eventually.equal(true, () -> !applied.isEmpty());
-            LogHead head = await(node.logs().ticks().head(0));
+            LogHead head = node.logs().ticks().head(0).await();
             assertThat(List.of(head.first(), applied.getFirst())).containsExactly(first, first);
             Eventually.equal(
                     true,

@@ -1,6 +1,5 @@
 package dev.bourse.data;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.batch.BatcherCounters;
@@ -37,9 +36,12 @@ final class PartitionPipelineIT {
         try (TestNode test = TestNode.cluster().with("cluster.partitions", "1").start("data")) {
             Node node = test.node();
             Context context = node.vertx().getOrCreateContext();
-            await(node.logs().ticks().open(0, 1));
-            await(node.logs().ticks().append(0, 1, List.of(earlier()), Optional.empty()));
-            LogHead head = await(node.logs().ticks().open(0, 2));
+            node.logs().ticks().open(0, 1).await();
+            node.logs()
+                    .ticks()
+                    .append(0, 1, List.of(earlier()), Optional.empty())
+                    .await();
+            LogHead head = node.logs().ticks().open(0, 2).await();
             PartitionRecovery recovery = new PartitionRecovery(node.partitions(), head);
             recovery.take(earlier());
             DataOptions options = DataOptions.from(Settings.of(
@@ -90,7 +92,7 @@ final class PartitionPipelineIT {
 
     /** The positions that the next owner finds with this batch. */
     private static Map<String, FeedPosition> positions(Node node, long batch) {
-        LogHead head = await(node.logs().ticks().head(0));
+        LogHead head = node.logs().ticks().head(0).await();
         return head.last() < batch
                 ? Map.of()
                 : Map.of("file", PartitionNote.of(head.note()).positions().getOrDefault("file", FeedPosition.START));
@@ -99,6 +101,6 @@ final class PartitionPipelineIT {
     private static <T> T on(Context context, Supplier<Future<T>> action) {
         Promise<T> promise = Promise.promise();
         context.runOnContext(now -> action.get().onComplete(promise));
-        return await(promise.future());
+        return promise.future().await();
     }
 }

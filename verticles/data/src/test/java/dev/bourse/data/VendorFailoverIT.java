@@ -37,7 +37,10 @@ final class VendorFailoverIT {
                 Map.of("data.http.room-timeout", "1m", "data.feed", feed, "data." + feed + ".address", "127.0.0.1:0"));
         DataOptions options = DataOptions.from(settings);
         assertThat(settings.faults()).isEmpty();
-        TestNode.await(node.node().vertx().deployVerticle(new DataVerticle(node.node(), options)));
+        node.node()
+                .vertx()
+                .deployVerticle(new DataVerticle(node.node(), options))
+                .await();
         return options;
     }
 

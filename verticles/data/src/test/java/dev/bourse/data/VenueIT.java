@@ -43,7 +43,7 @@ final class VenueIT {
                     .map(dialect -> Tape.generated(dialect, 2_000, 1_723_161_255_000L))
                     .toList();
             List<ReplayVenue> venues = tapes.stream()
-                    .map(tape -> TestNode.await(ReplayVenue.start(node.vertx(), tape)))
+                    .map(tape -> ReplayVenue.start(node.vertx(), tape).await())
                     .toList();
             venues.forEach(venue -> venue.refuse(1));
             follow(victim, venues);
@@ -73,7 +73,7 @@ final class VenueIT {
     void aRecordingOfBinanceStaysExactThroughFaults() throws IOException {
         Tape tape = Tape.recorded(SharedData.file("crypto/btcusdt_spot_20240808.gz"));
         try (TestNode data = cluster.start("data")) {
-            ReplayVenue venue = TestNode.await(ReplayVenue.start(data.node().vertx(), tape));
+            ReplayVenue venue = ReplayVenue.start(data.node().vertx(), tape).await();
             follow(data, List.of(venue));
             playWithFaults(venue);
             venue.play(Integer.MAX_VALUE);
@@ -107,7 +107,10 @@ final class VenueIT {
         Settings settings = Settings.of(ReplayVenue.settings(venues));
         DataOptions options = DataOptions.from(settings);
         assertThat(settings.faults()).isEmpty();
-        TestNode.await(node.node().vertx().deployVerticle(new DataVerticle(node.node(), options)));
+        node.node()
+                .vertx()
+                .deployVerticle(new DataVerticle(node.node(), options))
+                .await();
     }
 
     private static void assertExact(Node node, Tape tape, int messages) {
@@ -171,11 +174,12 @@ final class VenueIT {
     }
 
     private static List<String> servedLevels(Node node, Instrument instrument) {
-        JsonArray books = TestNode.await(node.vertx()
+        JsonArray books = node.vertx()
                 .eventBus()
                 .<JsonArray>request(Stage.venueBook(instrument.id()), 100, new DeliveryOptions().setSendTimeout(2_000))
                 .map(answer -> answer.body())
-                .otherwise(JsonArray.of()));
+                .otherwise(JsonArray.of())
+                .await();
         return books.isEmpty() || !books.getJsonObject(0).containsKey("latency")
                 ? List.of()
                 : Stream.of("bids", "asks")

@@ -10,6 +10,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -20,16 +21,17 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Routing and algorithms by REST, with the real database and a stand-in for the books of the analysis. */
+@ExtendWith(VertxExtension.class)
 class RoutingIT {
     private static final String ORDERS = "/v1/routing/orders";
 
     @TempDir
     static Path folder;
 
-    private static Vertx analysis;
     private static TestGateway gateway;
     private static String operator;
     private static volatile long age;
@@ -39,8 +41,7 @@ class RoutingIT {
     private int account;
 
     @BeforeAll
-    static void start() throws Exception {
-        analysis = Vertx.vertx();
+    static void start(Vertx analysis) throws Exception {
         int port = analysis.createHttpServer()
                 .requestHandler(RoutingIT::serveBook)
                 .listen(0, "127.0.0.1")
@@ -64,7 +65,6 @@ class RoutingIT {
     @AfterAll
     static void stop() throws Exception {
         gateway.close();
-        analysis.close().await();
     }
 
     @BeforeEach

@@ -8,7 +8,6 @@ import dev.bourse.gateway.TestGateway.Answer;
 import dev.bourse.gateway.TestGateway.ApiKey;
 import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.platform.http.OpenApiLibrary;
-import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
@@ -100,9 +99,8 @@ class SocketIT {
 
     private static List<String> byRest(long after) throws Exception {
         Answer answer = expect(200, gateway.call("GET", "/v1/events?after=" + after, ann, null));
-        Vertx vertx = Vertx.vertx();
-        OpenApiLibrary.check(vertx, GatewayApi.GROUP, "events", answer.body()).await(60, TimeUnit.SECONDS);
-        vertx.close().await(60, TimeUnit.SECONDS);
+        OpenApiLibrary.check(gateway.caller, GatewayApi.GROUP, "events", answer.body())
+                .await(60, TimeUnit.SECONDS);
         return answer.json().getJsonArray("events").stream()
                 .map(JsonObject.class::cast)
                 .map(event -> event.getString("event") + " " + event.getString("orderId"))

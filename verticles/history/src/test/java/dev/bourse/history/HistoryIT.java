@@ -175,7 +175,7 @@ class HistoryIT {
                 "5m"));
         group.check(settings);
         assertThat(settings.faults()).isEmpty();
-        TestNode.await(group.deploy(node().node(), settings).mapEmpty());
+        group.deploy(node().node(), settings).mapEmpty().await();
         return group;
     }
 
@@ -195,10 +195,15 @@ class HistoryIT {
 
     /** Adds an instrument and opens the log of its ticks. */
     private Instrument list() {
-        Instrument instrument =
-                TestNode.await(node().node().instruments().add(new InstrumentDraft("ACME", 2, 0, 1, 1, 100)));
-        TestNode.await(
-                node().node().logs().ticks().open(node().node().partitions().of(instrument.id()), 1));
+        Instrument instrument = node().node()
+                .instruments()
+                .add(new InstrumentDraft("ACME", 2, 0, 1, 1, 100))
+                .await();
+        node().node()
+                .logs()
+                .ticks()
+                .open(node().node().partitions().of(instrument.id()), 1)
+                .await();
         return instrument;
     }
 
@@ -223,7 +228,7 @@ class HistoryIT {
         int partition = node().node().partitions().of(instrument.id());
         TickBatch batch = ticks(instrument, TIME + sequence);
         LogEntry entry = new LogEntry(batches, BatchCodec.encode(batch), new byte[0]);
-        TestNode.await(log.append(partition, 1, List.of(entry), Optional.empty()));
+        log.append(partition, 1, List.of(entry), Optional.empty()).await();
     }
 
     @Test
@@ -234,7 +239,7 @@ class HistoryIT {
         tick(instrument);
         HistoryGroup first = start();
         Eventually.equal(List.of("1", "2"), () -> query("SELECT sequence FROM ticks ORDER BY sequence"));
-        TestNode.await(first.stop().mapEmpty());
+        first.stop().mapEmpty().await();
         available = outputs.size();
         tick(instrument);
 
@@ -247,20 +252,22 @@ class HistoryIT {
         assertThat(trades).hasSizeGreaterThan(100);
         String symbol = query("SELECT min(symbol) FROM trades").getFirst();
         JsonObject firstHour = new TradeCandleRequest(symbol, Period.HOUR, 0, 1, 1).json();
-        TradeCandle hour = TestNode.await(node().node()
+        TradeCandle hour = node().node()
                 .vertx()
                 .eventBus()
                 .<JsonArray>request(TradeCandleRequest.ADDRESS, firstHour)
-                .map(answer -> TradeCandle.of(answer.body().getJsonArray(0))));
+                .map(answer -> TradeCandle.of(answer.body().getJsonArray(0)))
+                .await();
         assertThat(query("SELECT count(*), sum(quantity_lots) FROM trades WHERE symbol = '" + symbol + "'"))
                 .containsExactly(hour.trades() + "," + hour.volume());
         JsonObject request = CandleRequest.of(instrument, BarSize.parse("1h"), 1_766_500_000_000L, 10)
                 .json();
-        JsonObject candles = TestNode.await(node().node()
+        JsonObject candles = node().node()
                 .vertx()
                 .eventBus()
                 .<JsonObject>request(CandleRequest.ADDRESS, request)
-                .map(answer -> answer.body()));
+                .map(answer -> answer.body())
+                .await();
         assertThat(new JsonArray(candles.getJsonArray("bars").encode()))
                 .as("an hour with six ticks of 1.01 and 1.02")
                 .containsExactly(new JsonObject("""
@@ -268,7 +275,7 @@ class HistoryIT {
                     "close":"1.02","volume":"9","buyVolume":"0","sellVolume":"0","turnover":"9.15","trades":6,
                     "vwap":"1.016667"}
                     """));
-        TestNode.await(second.stop().mapEmpty());
+        second.stop().mapEmpty().await();
     }
 
     @Test
@@ -278,7 +285,7 @@ class HistoryIT {
         tick(instrument);
         HistoryGroup first = start();
         Eventually.equal(List.of("2"), () -> query("SELECT count(*) FROM ticks"));
-        TestNode.await(first.stop().mapEmpty());
+        first.stop().mapEmpty().await();
         node().close();
         started = TestNode.stored(folder.resolve("another analysis"));
         batches = 0;
@@ -290,7 +297,7 @@ class HistoryIT {
 
         Eventually.equal(
                 List.of("1", "2", "3", "4", "5", "6"), () -> query("SELECT sequence FROM ticks ORDER BY sequence"));
-        TestNode.await(second.stop().mapEmpty());
+        second.stop().mapEmpty().await();
     }
 
     @Test
@@ -300,7 +307,7 @@ class HistoryIT {
         started = TestNode.alone();
         HistoryGroup first = start();
         publishUntil("2,1", ticks(list(), TIME));
-        TestNode.await(first.stop().mapEmpty());
+        first.stop().mapEmpty().await();
         node().close();
         started = TestNode.alone();
         batches = 0;
@@ -311,7 +318,7 @@ class HistoryIT {
                 "4,2",
                 ticks(instrument, TIME),
                 ticks(instrument, TIME - Duration.ofDays(40).toMillis()));
-        TestNode.await(second.stop().mapEmpty());
+        second.stop().mapEmpty().await();
     }
 
     /** Sends batches, as a process without logs does, until the history has these numbers of ticks and days. */
@@ -339,9 +346,8 @@ class HistoryIT {
 
         HttpResponse<String> answer = post(group, good, token);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        TestNode.await(OpenApiLibrary.check(
-                        node().node().vertx(), HistoryServer.GROUP, "queryHistory", Buffer.buffer(answer.body()))
-                .mapEmpty());
+        OpenApiLibrary.check(node().node().vertx(), HistoryServer.GROUP, "queryHistory", Buffer.buffer(answer.body()))
+                .await();
         assertThat(new JsonObject(answer.body()).getJsonArray("rows")).hasSize(2);
         assertThat(new JsonObject(answer.body()).getBoolean("complete")).isFalse();
 
@@ -358,7 +364,7 @@ class HistoryIT {
                         .body())
                 .contains("the query needs more than 256 MB");
         assertThat(code(post(group, "{}", token))).isEqualTo("400 missing-field");
-        TestNode.await(group.stop().mapEmpty());
+        group.stop().mapEmpty().await();
     }
 
     private static String code(HttpResponse<String> answer) {

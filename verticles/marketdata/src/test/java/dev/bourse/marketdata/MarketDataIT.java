@@ -22,6 +22,7 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +34,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** REST and WebSocket of a real group that reads the outputs of a core. */
+@ExtendWith(VertxExtension.class)
 class MarketDataIT {
     private static final String KEY = "deep-key";
     /** SHA-256 of the key. */
@@ -47,9 +50,9 @@ class MarketDataIT {
     private static final CoreOutputs CORE = new CoreOutputs();
     private static final TestSessions SESSIONS = new TestSessions(Clock.SYSTEM);
     private static final MarketDataGroup GROUP = MarketDataGroup.quiet((settings, options) -> from -> CORE, SESSIONS);
-    private static final Vertx CALLER = Vertx.vertx();
-    private static final HttpClientAgent HTTP = CALLER.createHttpClient();
-    private static final WebSocketClient SOCKETS = CALLER.createWebSocketClient();
+    private static Vertx vertx;
+    private static HttpClientAgent http;
+    private static WebSocketClient sockets;
 
     @TempDir
     private static Path folder = Path.of("");
@@ -63,7 +66,10 @@ class MarketDataIT {
     }
 
     @BeforeAll
-    static void start() throws Exception {
+    static void start(Vertx started) throws Exception {
+        vertx = started;
+        http = vertx.createHttpClient();
+        sockets = vertx.createWebSocketClient();
         CORE.buy(10, 9_990);
         CORE.buy(20, 9_980);
         CORE.sell(5, 10_010);
@@ -94,7 +100,6 @@ class MarketDataIT {
 
     @AfterAll
     static void stop() throws Exception {
-        CALLER.close().await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         GROUP.stop().await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         Objects.requireNonNull(node).close();
     }
@@ -110,7 +115,7 @@ class MarketDataIT {
         }
         // Runs on a context of the caller, so that no part of the response arrives before its handler is set.
         Promise<Answer> answered = Promise.promise();
-        CALLER.runOnContext(run -> HTTP.request(options)
+        vertx.runOnContext(run -> http.request(options)
                 .compose(request -> request.send())
                 .compose(MarketDataIT::answer)
                 .onComplete(answered));
@@ -126,7 +131,7 @@ class MarketDataIT {
     /** The body of a response, which must conform to the contract. */
     private static JsonObject valid(String operation, Answer answer) throws Exception {
         assertThat(answer.status).as(answer.body.toString()).isEqualTo(200);
-        OpenApiLibrary.check(CALLER, MarketDataApi.GROUP, operation, answer.body)
+        OpenApiLibrary.check(vertx, MarketDataApi.GROUP, operation, answer.body)
                 .await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         return answer.json();
     }
@@ -288,7 +293,7 @@ class MarketDataIT {
     @Test
     @DisplayName("WebSocket: a book is sent as a snapshot and then as numbered changes, and errors name the field")
     void stream() throws Exception {
-        StreamClient client = new StreamClient(SOCKETS, GROUP.port());
+        StreamClient client = new StreamClient(sockets, GROUP.port());
         client.send("{\"type\":\"subscribe\",\"id\":\"a\",\"channel\":\"book\",\"symbol\":\"EMPTY\",\"depth\":5}");
         assertThat(client.next())
                 .isEqualTo(new JsonObject("{\"type\":\"answer\",\"id\":\"a\",\"status\":200,\"body\":{}}"));
@@ -321,7 +326,7 @@ class MarketDataIT {
     void endedSession() throws Exception {
         String token = SESSIONS.token(Role.TRADER, "ends");
         String deep = "/v1/marketdata/orderBook/L2?symbol=ACME/USD&depth=10";
-        StreamClient client = new StreamClient(SOCKETS, GROUP.port());
+        StreamClient client = new StreamClient(sockets, GROUP.port());
         CompletableFuture<String> closeReason = new CompletableFuture<>();
         client.onClose(closeReason::complete);
         assertThat(client.logIn(token)).isEqualTo(50);

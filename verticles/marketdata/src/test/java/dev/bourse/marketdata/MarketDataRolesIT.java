@@ -21,6 +21,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,12 +36,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Each role calls each operation and gets the status in the table. Everybody can read public data, accounts can read
  * more levels of a book, and a forged token gives no rights.
  */
+@ExtendWith(VertxExtension.class)
 class MarketDataRolesIT {
     private static final long TIMEOUT_SECONDS = 60;
     private static final List<String> USERS = List.of("public", "trader", "operator", "auditor", "forged");
@@ -62,8 +65,8 @@ class MarketDataRolesIT {
     private final CoreOutputs core = new CoreOutputs();
     private final TestSessions sessions = new TestSessions(Clock.SYSTEM);
     private final MarketDataGroup group = MarketDataGroup.quiet((settings, options) -> from -> core, sessions);
-    private final Vertx caller = Vertx.vertx();
-    private final HttpClientAgent http = caller.createHttpClient();
+    private Vertx vertx;
+    private HttpClientAgent http;
 
     @TempDir
     private Path folder = Path.of("");
@@ -71,7 +74,9 @@ class MarketDataRolesIT {
     private @Nullable TestNode node;
 
     @BeforeEach
-    void start() throws Exception {
+    void start(Vertx vertx) throws Exception {
+        this.vertx = vertx;
+        http = vertx.createHttpClient();
         core.buy(10, 9_990);
         TestNode own = TestNode.alone();
         node = own;
@@ -90,7 +95,6 @@ class MarketDataRolesIT {
 
     @AfterEach
     void stop() throws Exception {
-        caller.close().await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         group.stop().await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (node != null) {
             node.close();
@@ -112,7 +116,7 @@ class MarketDataRolesIT {
         assertThat(answered)
                 .containsExactlyElementsOf(
                         TABLE.lines().map(line -> line.replaceAll(" +", " ")).toList());
-        assertThat(TestNode.await(Contract.read(caller, MarketDataApi.GROUP)).ids())
+        assertThat(Contract.read(vertx, MarketDataApi.GROUP).await().ids())
                 .containsExactlyInAnyOrderElementsOf(operations);
     }
 
@@ -159,8 +163,9 @@ class MarketDataRolesIT {
     }
 
     private JsonObject json(String path) {
-        return TestNode.await(http.request(HttpMethod.GET, group.port(), "127.0.0.1", path)
-                        .compose(request -> request.send().compose(HttpClientResponse::body)))
+        return http.request(HttpMethod.GET, group.port(), "127.0.0.1", path)
+                .compose(request -> request.send().compose(HttpClientResponse::body))
+                .await()
                 .toJsonObject();
     }
 
@@ -185,6 +190,6 @@ class MarketDataRolesIT {
         }
         Future<Integer> status =
                 http.request(options).compose(request -> request.send()).map(response -> response.statusCode());
-        return TestNode.await(status);
+        return status.await();
     }
 }

@@ -13,8 +13,8 @@ import dev.bourse.reporting.model.ReportingModel;
 import dev.bourse.reporting.model.RowBatch;
 import dev.bourse.reporting.storage.ReportWriter;
 import dev.bourse.servers.EmbeddedPostgres;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.SqlConnection;
 import java.io.IOException;
@@ -24,29 +24,31 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The reports have each output of the exchange exactly once")
 @Timeout(600)
+@ExtendWith(VertxExtension.class)
 class ExactlyOnceIT {
     private static final int COMMANDS = 30_000;
 
     @TempDir
     Path folder;
 
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
     private EmbeddedPostgres server;
     private Pool database;
 
     @BeforeEach
-    void start() {
+    void start(Vertx vertx) {
+        this.vertx = vertx;
         server = EmbeddedPostgres.at(folder, FreePorts.tcp()).start();
         database = Database.of(vertx, DatabaseOptions.from(Settings.of(Map.of("database.url", server.url()))))
                 .pool();
@@ -54,7 +56,6 @@ class ExactlyOnceIT {
 
     @AfterEach
     void stop() {
-        join(vertx.close());
         server.close();
     }
 
@@ -98,17 +99,18 @@ class ExactlyOnceIT {
         writer.write(batches.getFirst());
         Eventually.equal(true, writer::isIdle);
         // The second batch does not fit this position, but the third one does.
-        join(database.query("UPDATE reporting.position SET output = "
+        database.query("UPDATE reporting.position SET output = "
                         + batches.get(1).output())
-                .execute());
-        var before = join(Totals.in(database));
+                .execute()
+                .await();
+        var before = Totals.in(database).await();
 
         writer.write(batches.get(1));
         writer.write(batches.get(2));
 
         Eventually.equal(true, writer::isIdle);
         assertThat(writer.failures()).isOne();
-        assertThat(join(Totals.in(database))).isEqualTo(before);
+        assertThat(Totals.in(database).await()).isEqualTo(before);
     }
 
     @Test
@@ -116,9 +118,10 @@ class ExactlyOnceIT {
     void newDayBesideAReport() {
         RecordedExchange exchange = new RecordedExchange(8).trade(2_000);
         ReportWriter writer = openWriter();
-        SqlConnection report = join(database.getConnection());
-        join(report.query("BEGIN; SELECT FROM reporting.executions, reporting.orders")
-                .execute());
+        SqlConnection report = database.getConnection().await();
+        report.query("BEGIN; SELECT FROM reporting.executions, reporting.orders")
+                .execute()
+                .await();
 
         for (RowBatch batch : batches(exchange, writer)) {
             Eventually.equal(false, writer::isBusy);
@@ -126,7 +129,7 @@ class ExactlyOnceIT {
         }
 
         Eventually.equal(true, writer::isIdle);
-        assertThat(join(Totals.in(database))).isEqualTo(Totals.of(exchange));
+        assertThat(Totals.in(database).await()).isEqualTo(Totals.of(exchange));
     }
 
     @Test
@@ -164,18 +167,18 @@ class ExactlyOnceIT {
             awaitOutput(exchange.size());
             assertThat(reader.failure()).isEmpty();
         }
-        join(early.close());
+        early.close().await();
         exchange.trade(5_000).deleteOutputs();
         exchange.trade(1);
 
         try (ReportingReader late = WriterProcess.start(vertx, exchange.trade(2_000), server.url())) {
             awaitOutput(exchange.size());
 
-            assertThat(join(Totals.balances(database, "reporting.balances")))
+            assertThat(Totals.balances(database, "reporting.balances").await())
                     .isEqualTo(Totals.balances(exchange.core().view()));
-            assertThat(join(Totals.balances(database, "reporting.ledger")))
+            assertThat(Totals.balances(database, "reporting.ledger").await())
                     .isEqualTo(Totals.balances(exchange.core().view()));
-            assertThat(join(Totals.in(database)).get("open"))
+            assertThat(Totals.in(database).await().get("open"))
                     .isEqualTo((long) exchange.core().view().openOrders());
             assertThat(late.failure()).isEmpty();
         }
@@ -192,7 +195,7 @@ class ExactlyOnceIT {
             awaitOutput(exchange.size());
             assertThat(reader.failure()).isEmpty();
         }
-        join(early.close());
+        early.close().await();
         String days = "SELECT DISTINCT tableoid::regclass::text FROM reporting.executions ORDER BY 1";
         assertThat(texts(days)).containsExactly("reporting.executions_20260105", "reporting.executions_20260106");
 
@@ -202,13 +205,13 @@ class ExactlyOnceIT {
 
             Eventually.equal(
                     List.of("reporting.executions_20260106", "reporting.executions_20260205"), () -> texts(days));
-            assertThat(join(Totals.in(database)).get("open"))
+            assertThat(Totals.in(database).await().get("open"))
                     .isEqualTo(exchange.core().view().openOrders());
             String ledger =
                     "(SELECT account, asset, amount FROM reporting.carried UNION ALL SELECT account, asset, amount"
                             + " FROM reporting.ledger WHERE time >= (SELECT carried_until FROM reporting.position)) AS"
                             + " entries";
-            assertThat(join(Totals.balances(database, ledger)))
+            assertThat(Totals.balances(database, ledger).await())
                     .isEqualTo(Totals.balances(exchange.core().view()));
             assertThat(late.failure()).isEmpty();
         }
@@ -234,10 +237,11 @@ class ExactlyOnceIT {
     }
 
     private List<String> texts(String query) {
-        return join(database.query(query)
+        return database.query(query)
                 .execute()
                 .map(rows -> rows.stream().map(row -> row.getString(0)).toList())
-                .otherwise(List.of()));
+                .otherwise(List.of())
+                .await();
     }
 
     private void awaitOutput(long number) {
@@ -245,18 +249,19 @@ class ExactlyOnceIT {
     }
 
     private long stored() {
-        return join(database.query("SELECT output FROM reporting.position")
+        return database.query("SELECT output FROM reporting.position")
                 .execute()
                 .map(rows -> rows.iterator().next().getLong(0))
-                .otherwise(0L));
+                .otherwise(0L)
+                .await();
     }
 
     private void awaitEqual(RecordedExchange exchange) {
         awaitOutput(exchange.size());
-        assertThat(join(Totals.in(database))).isEqualTo(Totals.of(exchange));
+        assertThat(Totals.in(database).await()).isEqualTo(Totals.of(exchange));
         Map<String, Long> owned = Totals.balances(exchange.core().view());
-        assertThat(join(Totals.balances(database, "reporting.balances"))).isEqualTo(owned);
-        assertThat(join(Totals.balances(database, "reporting.ledger"))).isEqualTo(owned);
+        assertThat(Totals.balances(database, "reporting.balances").await()).isEqualTo(owned);
+        assertThat(Totals.balances(database, "reporting.ledger").await()).isEqualTo(owned);
     }
 
     private Process writer(long seed) throws IOException {
@@ -265,12 +270,5 @@ class ExactlyOnceIT {
         return ChildProcess.start(
                         new ProcessBuilder(command), Files.createTempFile(folder, "writer", ".log"), line -> {})
                 .process();
-    }
-
-    private static <T> T join(Future<T> future) {
-        return future.toCompletionStage()
-                .toCompletableFuture()
-                .orTimeout(60, TimeUnit.SECONDS)
-                .join();
     }
 }

@@ -22,6 +22,7 @@ import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,17 +35,19 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Live reports by REST, from a process that cannot reach PostgreSQL")
+@ExtendWith(VertxExtension.class)
 class LiveReportsIT {
     private static final TestSessions SESSIONS = new TestSessions(Clock.SYSTEM);
     private static final List<byte[]> OUTPUTS = new ArrayList<>();
     private static final AtomicInteger FAILURES = new AtomicInteger(2);
-    private static final Vertx CLIENT = Vertx.vertx();
-    private static final HttpClientAgent HTTP = CLIENT.createHttpClient();
+    private static Vertx vertx;
+    private static HttpClientAgent http;
     private static final ReportingGroup GROUP = new ReportingGroup(
             settings -> Recorded::new, Optional.of(new ReportingGroup.Gateway(SESSIONS, Optional::empty)));
     private static final TestNode NODE = TestNode.alone();
@@ -95,7 +98,9 @@ class LiveReportsIT {
     }
 
     @BeforeAll
-    static void start() throws Exception {
+    static void start(Vertx started) throws Exception {
+        vertx = started;
+        http = vertx.createHttpClient();
         ExchangeCore core = new ExchangeCore(64);
         SimulatedSession session = new SimulatedSession(new SimulatedSession.Settings(5, 3, 40, 100, false));
         for (int left = 2_000; left > 0; left -= session.isSettingUp() ? 0 : 1) {
@@ -116,7 +121,7 @@ class LiveReportsIT {
                 "postgresql://nobody:secret@127.0.0.1:1/away"));
         GROUP.check(settings);
         assertThat(settings.faults()).isEmpty();
-        TestNode.await(GROUP.deploy(NODE.node(), settings).mapEmpty());
+        GROUP.deploy(NODE.node(), settings).mapEmpty().await();
         Eventually.equal(
                 (long) OUTPUTS.size(),
                 () -> get("/v1/reports/live/turnover", token(Role.AUDITOR))
@@ -126,8 +131,7 @@ class LiveReportsIT {
 
     @AfterAll
     static void stop() {
-        TestNode.await(GROUP.stop().mapEmpty());
-        TestNode.await(CLIENT.close());
+        GROUP.stop().mapEmpty().await();
         NODE.close();
     }
 
@@ -150,18 +154,18 @@ class LiveReportsIT {
         }
         // Runs on a context of the client, so that no part of a response arrives before its handler is set.
         Promise<Answer> answered = Promise.promise();
-        CLIENT.runOnContext(run -> HTTP.request(options)
+        vertx.runOnContext(run -> http.request(options)
                 .compose(request -> request.send())
                 .compose(response -> response.body()
                         .map(body -> new Answer(
                                 response.statusCode(), String.valueOf(response.getHeader("Content-Type")), body)))
                 .onComplete(answered));
-        return TestNode.await(answered.future());
+        return answered.future().await();
     }
 
     private static JsonObject valid(String operation, Answer answer) {
         assertThat(answer.status).as(answer.body.toString()).isEqualTo(200);
-        TestNode.await(OpenApiLibrary.check(CLIENT, ReportingApi.GROUP, operation, answer.body));
+        OpenApiLibrary.check(vertx, ReportingApi.GROUP, operation, answer.body).await();
         return answer.json();
     }
 
@@ -222,7 +226,7 @@ class LiveReportsIT {
         Settings settings = Settings.of(Map.of("reporting.port", "0", "reporting.snapshot-interval", "0s"));
         restored.check(settings);
         assertThat(settings.faults()).isEmpty();
-        TestNode.await(restored.deploy(NODE.node(), settings));
+        restored.deploy(NODE.node(), settings).await();
         try {
             String auditor = token(Role.AUDITOR);
             Eventually.equal(
@@ -237,7 +241,7 @@ class LiveReportsIT {
                     () -> NODE.telemetry().health().readiness().values().stream()
                             .allMatch(Health.Status::up));
         } finally {
-            TestNode.await(restored.stop());
+            restored.stop().await();
         }
     }
 

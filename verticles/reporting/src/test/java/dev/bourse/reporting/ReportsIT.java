@@ -24,6 +24,7 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,19 +45,21 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Reports by REST, from a real PostgreSQL")
+@ExtendWith(VertxExtension.class)
 class ReportsIT {
     /** A call in the documentation, and the response below it. */
     private static final Pattern EXAMPLE =
             Pattern.compile("/v1/reports/([^'\\s]+)'\n```\n\n```(json|csv)\n(.*?)```", Pattern.DOTALL);
 
     private static final TestSessions SESSIONS = new TestSessions(Clock.SYSTEM);
-    private static final Vertx CLIENT = Vertx.vertx();
-    private static final HttpClientAgent HTTP = CLIENT.createHttpClient();
+    private static Vertx vertx;
+    private static HttpClientAgent http;
     private static final TestNode NODE = TestNode.alone();
     private static final ExampleMarket MARKET = ExampleMarket.create();
     private static @Nullable EmbeddedPostgres server;
@@ -84,18 +87,21 @@ class ReportsIT {
     }
 
     @BeforeAll
-    static void start() {
+    static void start(Vertx started) {
+        vertx = started;
+        http = vertx.createHttpClient();
         server = EmbeddedPostgres.at(folder, FreePorts.tcp()).start();
         // The gateway says that each trader has account 1.
-        gateway = TestNode.await(CLIENT.createHttpServer()
+        gateway = vertx.createHttpServer()
                 .requestHandler(request -> request.response()
                         .setStatusCode(request.getParam("account", "1").equals("1") ? 200 : 403)
                         .end("{\"account\":1,\"detail\":\"The own account is 1\"}"))
-                .listen(0, "127.0.0.1"));
+                .listen(0, "127.0.0.1")
+                .await();
         Settings settings = settings();
         GROUP.check(settings);
         assertThat(settings.faults()).isEmpty();
-        TestNode.await(GROUP.deploy(NODE.node(), settings).mapEmpty());
+        GROUP.deploy(NODE.node(), settings).mapEmpty().await();
         Eventually.equal(
                 MARKET.exchange.size(),
                 () -> get("trades", token(Role.AUDITOR)).json().getLong("sequence", 0L));
@@ -123,8 +129,7 @@ class ReportsIT {
 
     @AfterAll
     static void stop() {
-        TestNode.await(GROUP.stop().mapEmpty());
-        TestNode.await(CLIENT.close());
+        GROUP.stop().mapEmpty().await();
         NODE.close();
         if (server != null) {
             server.close();
@@ -149,13 +154,13 @@ class ReportsIT {
             options.putHeader("Authorization", authorization);
         }
         Promise<Answer> answered = Promise.promise();
-        CLIENT.runOnContext(run -> HTTP.request(options)
+        vertx.runOnContext(run -> http.request(options)
                 .compose(request -> request.send())
                 .compose(response -> response.body()
                         .map(body -> new Answer(
                                 response.statusCode(), String.valueOf(response.getHeader("Content-Type")), body)))
                 .onComplete(answered));
-        return TestNode.await(answered.future());
+        return answered.future().await();
     }
 
     @Test
@@ -283,7 +288,7 @@ class ReportsIT {
     void standby() {
         ReportingGroup standby = new ReportingGroup(
                 settings -> MARKET.exchange, Optional.of(new ReportingGroup.Gateway(SESSIONS, Optional::empty)));
-        TestNode.await(standby.deploy(NODE.node(), settings()));
+        standby.deploy(NODE.node(), settings()).await();
         try {
             awaitLive(standby);
             for (String report : List.of("live/accounts", "live/turnover?period=all", "trades")) {
@@ -291,7 +296,7 @@ class ReportsIT {
                         .isEqualTo(get(report, token(Role.AUDITOR)).json());
             }
         } finally {
-            TestNode.await(standby.stop());
+            standby.stop().await();
         }
     }
 
@@ -341,8 +346,7 @@ class ReportsIT {
     void contract() {
         Map<String, Integer> answered = new TreeMap<>();
         Map<String, Integer> expected = new TreeMap<>();
-        JsonObject document =
-                TestNode.await(Contract.read(CLIENT, ReportingApi.GROUP)).document();
+        JsonObject document = Contract.read(vertx, ReportingApi.GROUP).await().document();
         for (ContractCalls.Made made : ContractCalls.all(document)) {
             String target = made.target() + (made.operation().equals("taxReport") ? "?account=1" : "");
             for (Role role : Role.values()) {
@@ -352,7 +356,8 @@ class ReportsIT {
                         made + " " + role, made.roles().contains(role.word()) ? 200 : role == Role.PUBLIC ? 401 : 403);
             }
             Buffer answer = get(target, token(Role.AUDITOR)).body;
-            TestNode.await(OpenApiLibrary.check(CLIENT, ReportingApi.GROUP, made.operation(), answer));
+            OpenApiLibrary.check(vertx, ReportingApi.GROUP, made.operation(), answer)
+                    .await();
         }
         assertThat(answered).isEqualTo(expected).hasSizeGreaterThan(20);
     }
@@ -360,8 +365,7 @@ class ReportsIT {
     @Test
     @DisplayName("no call of the contract ignores unknown or empty parameters")
     void unknownAndEmptyParameters() throws Exception {
-        JsonObject document =
-                TestNode.await(Contract.read(CLIENT, ReportingApi.GROUP)).document();
+        JsonObject document = Contract.read(vertx, ReportingApi.GROUP).await().document();
         assertThat(ContractCalls.unexpectedErrors(
                         document, target -> get(target, token(Role.AUDITOR)).json()))
                 .isEmpty();

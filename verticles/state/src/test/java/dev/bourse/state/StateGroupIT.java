@@ -1,6 +1,5 @@
 package dev.bourse.state;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.instrument.Instrument;
@@ -65,8 +64,10 @@ class StateGroupIT {
         testNode = TestNode.alone();
         node = testNode.node();
         context = node.vertx().getOrCreateContext();
-        acme = await(node.instruments().add(new InstrumentDraft("ACME", 2, 0, 1, 1, 0)));
-        await(new StateGroup().deploy(node, SETTINGS));
+        acme = node.instruments()
+                .add(new InstrumentDraft("ACME", 2, 0, 1, 1, 0))
+                .await();
+        new StateGroup().deploy(node, SETTINGS).await();
     }
 
     @AfterAll
@@ -84,7 +85,7 @@ class StateGroupIT {
             data.drainHandler(attached::tryComplete);
             return data;
         });
-        await(attached.future());
+        attached.future().await();
         send(data, 1, START, 100, 110, 105);
         assertThat(inFlight(data)).isEqualTo(1);
 
@@ -101,7 +102,7 @@ class StateGroupIT {
             return receivers;
         });
         StateBatch first = states.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        await(drained.future());
+        drained.future().await();
 
         assertThat(first).isNotNull();
         assertThat(List.of(
@@ -125,13 +126,13 @@ class StateGroupIT {
                 0,
                 () -> false,
                 () -> new BatchHeader(unused, 1, 0, 0, 0, 0)));
-        await(endpoint.registered());
+        endpoint.registered().await();
         for (String op : List.of("latest", "bars", "state")) {
             JsonObject query =
                     new JsonObject().put("op", op).put("instrument", acme.id()).put("period", "1d");
             assertThat(rejectionCode(unused, query)).as(op).isEqualTo(503);
         }
-        await(endpoint.close());
+        endpoint.close().await();
     }
 
     @Test
@@ -146,7 +147,7 @@ class StateGroupIT {
                 instruments,
                 new PrometheusTelemetry(),
                 node.clock());
-        await(new StateGroup().deploy(other, Settings.of(Map.of())).mapEmpty());
+        new StateGroup().deploy(other, Settings.of(Map.of())).mapEmpty().await();
 
         Eventually.equal(List.of("^INDEX", "^INDEX"), () -> List.copyOf(instruments.added));
     }
@@ -217,10 +218,11 @@ class StateGroupIT {
         assertThat(state.getJsonObject("fields").getLong("SESSION_VWAP")).isEqualTo(1_050_000);
         assertThat(state.getJsonObject("fields").containsKey("MAXIMUM_20")).isFalse();
         assertThat(state.getJsonArray("ticks").size()).isEqualTo(3);
-        StateBatch latest = await(node.vertx()
+        StateBatch latest = node.vertx()
                 .eventBus()
                 .<StateBatch>request(Stage.STATES.query(partition), new JsonObject().put("op", "latest"))
-                .map(reply -> reply.body()));
+                .map(reply -> reply.body())
+                .await();
         assertThat(latest.header().sequence()).isEqualTo(newest.header().sequence());
         assertThat(latest.value(0, StateField.SEQUENCE)).isEqualTo(3);
         assertThat(rejectionCode(partition, new JsonObject().put("op", "state").put("instrument", 4_095)))
@@ -276,10 +278,11 @@ class StateGroupIT {
     }
 
     private JsonObject request(int partition, JsonObject query) {
-        return await(node.vertx()
+        return node.vertx()
                 .eventBus()
                 .<JsonObject>request(Stage.STATES.query(partition), query)
-                .map(reply -> reply.body()));
+                .map(reply -> reply.body())
+                .await();
     }
 
     private int rejectionCode(int partition, JsonObject query) {
@@ -288,12 +291,12 @@ class StateGroupIT {
                 .request(Stage.STATES.query(partition), query)
                 .map(0)
                 .recover(failure -> Future.succeededFuture(((ReplyException) failure).failureCode()));
-        return await(code);
+        return code.await();
     }
 
     private static <T> T onContext(Supplier<T> action) {
         Promise<T> promise = Promise.promise();
         context.runOnContext(ignored -> promise.complete(action.get()));
-        return await(promise.future());
+        return promise.future().await();
     }
 }

@@ -1,6 +1,5 @@
 package dev.bourse.state;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.message.BatchCodec;
@@ -38,33 +37,40 @@ class StateHistoryIT {
                 append(ticks, sequence);
             }
             CheckpointStore checkpoints = node.logs().checkpoints("state");
-            await(checkpoints.open(PARTITION, EPOCH));
-            await(checkpoints.store(PARTITION, EPOCH, new Checkpoint(EARLIER, written(node)), 0));
-            await(checkpoints.store(PARTITION, EPOCH, new Checkpoint(NEWEST, written(node)), EARLIER));
+            checkpoints.open(PARTITION, EPOCH).await();
+            checkpoints
+                    .store(PARTITION, EPOCH, new Checkpoint(EARLIER, written(node)), 0)
+                    .await();
+            checkpoints
+                    .store(PARTITION, EPOCH, new Checkpoint(NEWEST, written(node)), EARLIER)
+                    .await();
             StateHistory history =
                     new StateHistory(node, PARTITION, StateRules.DEFAULT, new StateMetrics(node.telemetry()));
-            await(ticks.trim(PARTITION, EARLIER));
+            ticks.trim(PARTITION, EARLIER).await();
 
-            assertThat(await(history.canRewindTo(NEWEST - 1))).isTrue();
-            assertThat(await(history.open(EPOCH, NEWEST - 1)).sequence()).isEqualTo(EARLIER);
+            assertThat(history.canRewindTo(NEWEST - 1).await()).isTrue();
+            assertThat(history.open(EPOCH, NEWEST - 1).await().sequence()).isEqualTo(EARLIER);
 
-            await(ticks.trim(PARTITION, NEWEST));
+            ticks.trim(PARTITION, NEWEST).await();
 
-            assertThat(await(history.canRewindTo(NEWEST - 1))).isFalse();
-            assertThat(await(history.open(EPOCH, NEWEST - 1)).sequence()).isEqualTo(NEWEST);
+            assertThat(history.canRewindTo(NEWEST - 1).await()).isFalse();
+            assertThat(history.open(EPOCH, NEWEST - 1).await().sequence()).isEqualTo(NEWEST);
 
-            await(checkpoints.store(PARTITION, EPOCH, new Checkpoint(LAST, new byte[64]), 0));
-            assertThat(await(history.open(EPOCH, LAST)).sequence())
+            checkpoints
+                    .store(PARTITION, EPOCH, new Checkpoint(LAST, new byte[64]), 0)
+                    .await();
+            assertThat(history.open(EPOCH, LAST).await().sequence())
                     .as("without a usable checkpoint, states begin with the log and miss no tick")
                     .isEqualTo(NEWEST);
         }
     }
 
     private static void append(ReplayLog ticks, long sequence) {
-        await(ticks.open(PARTITION, EPOCH));
+        ticks.open(PARTITION, EPOCH).await();
         BatchHeader header = new BatchHeader(PARTITION, EPOCH, sequence, 0, 0, 0);
         LogEntry entry = new LogEntry(sequence, BatchCodec.encode(new TickBatchBuilder(1).build(header)), new byte[0]);
-        await(ticks.append(PARTITION, EPOCH, List.of(entry), Optional.of(new LogMark(sequence, new byte[0]))));
+        ticks.append(PARTITION, EPOCH, List.of(entry), Optional.of(new LogMark(sequence, new byte[0])))
+                .await();
     }
 
     private static byte[] written(Node node) {

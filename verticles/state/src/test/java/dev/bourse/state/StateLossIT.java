@@ -1,6 +1,5 @@
 package dev.bourse.state;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.message.BatchCodec;
@@ -33,11 +32,14 @@ class StateLossIT {
                 entries.add(
                         new LogEntry(sequence, BatchCodec.encode(new TickBatchBuilder(1).build(header)), new byte[0]));
             }
-            await(node.logs().ticks().open(PARTITION, 1));
-            await(node.logs().ticks().append(PARTITION, 1, entries, Optional.of(new LogMark(4, new byte[0]))));
-            await(node.logs().ticks().trim(PARTITION, 3));
+            node.logs().ticks().open(PARTITION, 1).await();
+            node.logs()
+                    .ticks()
+                    .append(PARTITION, 1, entries, Optional.of(new LogMark(4, new byte[0])))
+                    .await();
+            node.logs().ticks().trim(PARTITION, 3).await();
 
-            await(new StateGroup().deploy(node, Settings.of(Map.of())));
+            new StateGroup().deploy(node, Settings.of(Map.of())).await();
 
             Eventually.equal(
                     Health.Status.down(

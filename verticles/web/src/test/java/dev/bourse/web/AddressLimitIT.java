@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.Settings;
+import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -12,23 +14,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A server that allows an address one connection. */
+@ExtendWith(VertxExtension.class)
 class AddressLimitIT {
     private static final String BRIDGE = "GET /eventbus/websocket";
     private static final String UPGRADE = "Upgrade: websocket\r\nConnection: Upgrade\r\n"
             + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Version: 13";
 
-    private final FakeCluster cluster = new FakeCluster(1);
+    private FakeCluster cluster;
     private final WebGroup web = new WebGroup();
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void start(Vertx vertx) {
+        cluster = new FakeCluster(vertx, 1);
+    }
 
     @AfterEach
     void stop() throws IOException {
         closeSockets();
         web.stop().await();
-        cluster.vertx.close().await();
     }
 
     @Test

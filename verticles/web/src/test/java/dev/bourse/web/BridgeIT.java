@@ -8,6 +8,7 @@ import dev.bourse.platform.telemetry.Health;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,18 +16,22 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The bridge with real sockets: what each browser receives, which messages are rejected, and how slow browsers are
  * handled.
  */
+@ExtendWith(VertxExtension.class)
 class BridgeIT {
-    private final FakeCluster cluster = new FakeCluster(5_000);
+    private FakeCluster cluster;
     private final WebGroup web = new WebGroup();
-    private final Vertx browsers = Vertx.vertx();
+    private Vertx vertx;
 
     @BeforeEach
-    void start() throws Exception {
+    void start(Vertx vertx) throws Exception {
+        this.vertx = vertx;
+        cluster = new FakeCluster(vertx, 5_000);
         web.deploy(cluster.node(), Settings.of(Map.of("web.port", "0"))).await(20, TimeUnit.SECONDS);
         // Otherwise states that the owners send at the start could arrive between those of a test.
         Eventually.equal(
@@ -36,13 +41,11 @@ class BridgeIT {
     @AfterEach
     void stop() throws Exception {
         web.stop().await(20, TimeUnit.SECONDS);
-        browsers.close().await(20, TimeUnit.SECONDS);
-        cluster.vertx.close().await(20, TimeUnit.SECONDS);
     }
 
     @Test
     void aBrowserReceivesItsRowsAndThenTheirChanges() throws Exception {
-        Browser browser = Browser.raw(browsers, web.port()).showing(10, 2);
+        Browser browser = Browser.raw(vertx, web.port()).showing(10, 2);
         assertThat(browser.reply("view").getJsonObject("body")).isEqualTo(new JsonObject().put("ok", true));
         JsonArray window = nextWindow(browser).getJsonArray("instruments");
         assertThat(window.encode()).isEqualTo("[[10,\"S00010\",2,0],[11,\"S00011\",2,0]]");
@@ -57,15 +60,15 @@ class BridgeIT {
 
     @Test
     void framesAlsoArriveInTheFramingOfSockJs() throws Exception {
-        Browser browser = Browser.sockJs(browsers, web.port()).showing(0, 1);
+        Browser browser = Browser.sockJs(vertx, web.port()).showing(0, 1);
         assertThat(browser.frame(frame -> frame.containsKey("rows")).getJsonArray("rows"))
                 .hasSize(1);
     }
 
     @Test
     void trafficDependsOnTheVisibleRowsOnly() throws Exception {
-        Browser ten = Browser.raw(browsers, web.port()).showing(0, 10);
-        Browser hundred = Browser.raw(browsers, web.port()).showing(0, 100);
+        Browser ten = Browser.raw(vertx, web.port()).showing(0, 10);
+        Browser hundred = Browser.raw(vertx, web.port()).showing(0, 100);
         ten.frame(frame -> frame.containsKey("rows"));
         hundred.frame(frame -> frame.containsKey("rows"));
         long tenBefore = ten.bytes.get();
@@ -83,7 +86,7 @@ class BridgeIT {
         long hundredBytes = hundred.bytes.get() - hundredBefore;
         assertThat(tenBytes).as("10 of 5,000 changing rows, 5 times").isLessThan(5 * 10 * 150 + 20 * 200);
         assertThat(hundredBytes).as("100 rows").isBetween(4 * tenBytes, 12 * tenBytes);
-        Browser none = Browser.raw(browsers, web.port()).showing(0, 0);
+        Browser none = Browser.raw(vertx, web.port()).showing(0, 0);
         none.frame(frame -> true);
         long noneBefore = none.bytes.get();
         for (int id = 0; id < 5_000; id++) {
@@ -97,7 +100,7 @@ class BridgeIT {
 
     @Test
     void aSignalReachesTheBrowserWithItsRow() throws Exception {
-        Browser browser = Browser.raw(browsers, web.port()).showing(0, 3);
+        Browser browser = Browser.raw(vertx, web.port()).showing(0, 3);
         browser.frame(frame -> frame.containsKey("rows"));
         cluster.publish(StateBatches.signal(2, 9, "NEW_HIGH"));
         JsonObject frame = browser.frame(body -> body.containsKey("signals"));
@@ -111,7 +114,7 @@ class BridgeIT {
         JsonObject view =
                 JsonObject.of("charts", JsonArray.of(JsonObject.of("id", 1, "symbol", "S00001", "period", "5m")));
         for (int i = 0; i < 5; i++) {
-            Browser browser = Browser.raw(browsers, web.port());
+            Browser browser = Browser.raw(vertx, web.port());
             browser.register();
             browser.request("view", view, null);
             assertThat(browser.frame(frame -> frame.containsKey("charts"))
@@ -125,7 +128,7 @@ class BridgeIT {
 
     @Test
     void messagesThatThePageDoesNotNeedAreDenied() throws Exception {
-        Browser browser = Browser.raw(browsers, web.port());
+        Browser browser = Browser.raw(vertx, web.port());
         List<String> attempts = List.of(
                 "{\"type\":\"register\",\"address\":\"states.0\"}",
                 "{\"type\":\"register\",\"address\":\"frames.x\"}",
@@ -147,9 +150,9 @@ class BridgeIT {
 
     @Test
     void aClientIdBelongsToTheSocketThatRegisteredIt() throws Exception {
-        Browser owner = Browser.raw(browsers, web.port()).showing(0, 1);
+        Browser owner = Browser.raw(vertx, web.port()).showing(0, 1);
         owner.frame(frame -> true);
-        Browser other = Browser.raw(browsers, web.port());
+        Browser other = Browser.raw(vertx, web.port());
         other.send("{\"type\":\"register\",\"address\":\"frames." + owner.id + "\"}");
         assertThat(other.error().getString("body")).isEqualTo("access_denied");
         other.register();
@@ -161,7 +164,7 @@ class BridgeIT {
 
     @Test
     void anInvalidViewIsRejectedWithTheFieldAndItsAllowedValues() throws Exception {
-        Browser browser = Browser.raw(browsers, web.port());
+        Browser browser = Browser.raw(vertx, web.port());
         browser.register();
         JsonObject rows = JsonObject.of("id", 1, "sort", "symbol", "offset", 0, "limit", 201);
         browser.request("view", new JsonObject().put("windows", JsonArray.of(rows)), "a");
@@ -189,10 +192,10 @@ class BridgeIT {
 
     @Test
     void aBrowserThatNeitherReadsNorAcknowledgesGetsFifteenFramesAndDoesNotDelayOthers() throws Exception {
-        Browser unresponsive = Browser.raw(browsers, web.port());
+        Browser unresponsive = Browser.raw(vertx, web.port());
         unresponsive.neverAcknowledge();
         unresponsive.showing(0, 50);
-        Browser good = Browser.raw(browsers, web.port()).showing(0, 50);
+        Browser good = Browser.raw(vertx, web.port()).showing(0, 50);
         unresponsive.frame(frame -> frame.containsKey("rows"));
         unresponsive.stopReading();
         good.frame(frame -> frame.containsKey("rows"));
@@ -219,12 +222,12 @@ class BridgeIT {
 
     @Test
     void aBrowserThatSendsTooMuchIsDisconnected() throws Exception {
-        Browser noisy = Browser.raw(browsers, web.port());
+        Browser noisy = Browser.raw(vertx, web.port());
         for (int i = 0; i < 200; i++) {
             noisy.send("{\"type\":\"ping\"}");
         }
         noisy.closed();
-        Browser large = Browser.raw(browsers, web.port());
+        Browser large = Browser.raw(vertx, web.port());
         large.send("x".repeat(40_000));
         large.closed();
     }
@@ -233,7 +236,7 @@ class BridgeIT {
     void aHundredBrowsersAreServedAtOnce() throws Exception {
         List<Browser> many = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
-            many.add(Browser.raw(browsers, web.port()).showing(i * 40, 40));
+            many.add(Browser.raw(vertx, web.port()).showing(i * 40, 40));
         }
         for (Browser browser : many) {
             browser.frame(frame -> frame.containsKey("rows"));
@@ -250,7 +253,7 @@ class BridgeIT {
 
     @Test
     void aRemovedInstrumentLeavesTheWindow() throws Exception {
-        Browser browser = Browser.raw(browsers, web.port()).showing(0, 2);
+        Browser browser = Browser.raw(vertx, web.port()).showing(0, 2);
         browser.frame(frame -> frame.containsKey("rows"));
         cluster.remove("S00000");
         JsonObject window = nextWindow(browser);

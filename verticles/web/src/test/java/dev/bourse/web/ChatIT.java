@@ -38,8 +38,8 @@ class ChatIT {
         TestNode.TestCluster cluster = TestNode.cluster();
         try (TestNode survivor = cluster.start("web");
                 TestNode victim = cluster.start("web")) {
-            TestNode.await(first.deploy(victim.node(), Settings.of(Map.of("web.port", "0"))));
-            TestNode.await(second.deploy(survivor.node(), Settings.of(Map.of("web.port", "0"))));
+            first.deploy(victim.node(), Settings.of(Map.of("web.port", "0"))).await();
+            second.deploy(survivor.node(), Settings.of(Map.of("web.port", "0"))).await();
             Eventually.equal(
                     true,
                     () -> survivor.node().hazelcast().getPartitionService().isClusterSafe());
@@ -60,9 +60,9 @@ class ChatIT {
 
             assertThat(send(second, room, 12)).as("sent again").isEqualTo(12);
             assertThat(send(second, room, 13)).isEqualTo(13);
-            TestNode.await(second.stop());
+            second.stop().await();
             // A new server has only what the cache has kept.
-            TestNode.await(second.deploy(survivor.node(), Settings.of(Map.of("web.port", "0"))));
+            second.deploy(survivor.node(), Settings.of(Map.of("web.port", "0"))).await();
             assertThat(call(second, "bob", "GET", room + "/messages", "").getJsonArray("messages"))
                     .map(message -> ((JsonObject) message).getLong("sequence"))
                     .isEqualTo(LongStream.rangeClosed(1, 13).boxed().toList());
@@ -74,8 +74,8 @@ class ChatIT {
                     "not-authenticated",
                     () -> call(second, "bob", "GET", "", "").getString("code", ""));
         } finally {
-            TestNode.await(first.stop());
-            TestNode.await(second.stop());
+            first.stop().await();
+            second.stop().await();
         }
     }
 

@@ -51,18 +51,16 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleSupplier;
 import java.util.stream.IntStream;
 
-/**
- * Owners of states and signals without a cluster: four partitions on a Vert.x of their own. Tests make them publish.
- */
+/** Owners of states and signals without a cluster: four partitions on the test's Vert.x. Tests make them publish. */
 public final class FakeCluster implements InstrumentRegistry, Telemetry {
     static final Partitions PARTITIONS = new Partitions(4);
     private static final long TIMEOUT_SECONDS = 30;
 
-    final Vertx vertx = Vertx.vertx();
+    final Vertx vertx;
     /** Counts the observers of the states and signals of each partition. */
     private final CountDownLatch observed = new CountDownLatch(2 * PARTITIONS.count());
 
-    private final Context owner = vertx.getOrCreateContext();
+    private final Context owner;
     private final Map<String, LongAdder> counts = new ConcurrentHashMap<>();
     private final Map<String, LongAdder> queries = new ConcurrentHashMap<>();
     private final Health health = new Health();
@@ -75,7 +73,9 @@ public final class FakeCluster implements InstrumentRegistry, Telemetry {
     private volatile boolean silent;
     private volatile Runnable afterUniverseRequest = () -> {};
 
-    FakeCluster(int instruments) {
+    FakeCluster(Vertx vertx, int instruments) {
+        this.vertx = vertx;
+        owner = vertx.getOrCreateContext();
         universe = StateBatches.universe(instruments);
         BatchMessageCodec.register(vertx.eventBus());
         CountDownLatch started = new CountDownLatch(1);

@@ -48,12 +48,14 @@ class NewsIT {
 
     private void run(Path folder, Runnable calls) {
         try (TestNode node = TestNode.stored(folder)) {
-            TestNode.await(web.deploy(
-                    node.node(),
-                    Settings.of(Map.of("web.port", "0", "news.tokens", "acme=secret,wire=other", "news.kept", "2"))));
+            web.deploy(
+                            node.node(),
+                            Settings.of(
+                                    Map.of("web.port", "0", "news.tokens", "acme=secret,wire=other", "news.kept", "2")))
+                    .await();
             calls.run();
         } finally {
-            TestNode.await(web.stop());
+            web.stop().await();
         }
     }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Origin;
-import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
@@ -20,6 +19,7 @@ import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketConnectOptions;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -34,20 +34,22 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * One address for the API of all groups. The test plays the groups, which reply with the request that they received.
  */
+@ExtendWith(VertxExtension.class)
 class ProxyIT {
     private static final int TEXTS = 2_000;
     private static final String TEXT = "x".repeat(32 * 1024);
 
-    private static final FakeCluster CLUSTER = new FakeCluster(10);
-    private static final Vertx VERTX = Vertx.vertx();
-    private static final HttpClient HTTP = VERTX.createHttpClient();
-    private static final WebSocketClient SOCKET_CLIENT = VERTX.createWebSocketClient();
+    private static FakeCluster cluster;
+    private static Vertx vertx;
+    private static HttpClient http;
+    private static WebSocketClient socketClient;
     /** Vert.x closes a server without references. */
     private static final List<HttpServer> GROUPS = new ArrayList<>();
 
@@ -58,22 +60,30 @@ class ProxyIT {
     private record Answer(int status, JsonObject body) {}
 
     @BeforeAll
-    static void start() throws Exception {
+    static void start(Vertx started) throws Exception {
+        vertx = started;
+        cluster = new FakeCluster(vertx, 10);
+        http = vertx.createHttpClient();
+        socketClient = vertx.createWebSocketClient();
         Map<String, String> settings =
                 Map.of("web.port", "0", "web.gateway", group("gateway"), "web.marketdata", group("marketdata"));
-        await(WEB.deploy(CLUSTER.node(), Settings.of(settings)));
-        await(ALONE.deploy(
-                CLUSTER.node(),
-                Settings.of(Map.of(
-                        "web.port", "0", "web.reporting", group("reporting"), "http.trusted-proxies", "192.0.2.1"))));
+        WEB.deploy(cluster.node(), Settings.of(settings)).await();
+        ALONE.deploy(
+                        cluster.node(),
+                        Settings.of(Map.of(
+                                "web.port",
+                                "0",
+                                "web.reporting",
+                                group("reporting"),
+                                "http.trusted-proxies",
+                                "192.0.2.1")))
+                .await();
     }
 
     @AfterAll
     static void stop() throws Exception {
-        await(WEB.stop());
-        await(ALONE.stop());
-        await(VERTX.close());
-        await(CLUSTER.vertx.close());
+        WEB.stop().await();
+        ALONE.stop().await();
     }
 
     @ParameterizedTest
@@ -249,9 +259,10 @@ class ProxyIT {
      * @return its address
      */
     private static String group(String name) throws Exception {
-        HttpServer server = await(VERTX.createHttpServer()
+        HttpServer server = vertx.createHttpServer()
                 .requestHandler(request -> answer(name, request))
-                .listen(0, "127.0.0.1"));
+                .listen(0, "127.0.0.1")
+                .await();
         GROUPS.add(server);
         return "http://127.0.0.1:" + server.actualPort();
     }
@@ -289,28 +300,26 @@ class ProxyIT {
         headers.forEach(options::putHeader);
         // Runs on a context of the caller, so that no part of the response arrives before its handler is set.
         Promise<Answer> answered = Promise.promise();
-        VERTX.runOnContext(now -> HTTP.request(options)
+        vertx.runOnContext(now -> http.request(options)
                 .compose(request -> request.send(body))
                 .compose(response ->
                         response.body().map(answer -> new Answer(response.statusCode(), answer.toJsonObject())))
                 .onComplete(answered::complete, answered::fail));
-        return await(answered.future());
+        return answered.future().await();
     }
 
     private static WebSocket connect(String uri) throws Exception {
-        return await(SOCKET_CLIENT.connect(new WebSocketConnectOptions()
-                .setHost("127.0.0.1")
-                .setPort(WEB.port())
-                .setURI(uri)));
+        return socketClient
+                .connect(new WebSocketConnectOptions()
+                        .setHost("127.0.0.1")
+                        .setPort(WEB.port())
+                        .setURI(uri))
+                .await();
     }
 
     private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
         T next = queue.poll(20, TimeUnit.SECONDS);
         assertThat(next).isNotNull();
         return Objects.requireNonNull(next);
-    }
-
-    private static <T> T await(Future<T> future) throws Exception {
-        return future.await(20, TimeUnit.SECONDS);
     }
 }

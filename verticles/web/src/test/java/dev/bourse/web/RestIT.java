@@ -21,6 +21,7 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -33,17 +34,19 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * REST by its contract: invalid requests name the field, responses conform to the contract, and the page is protected.
  */
+@ExtendWith(VertxExtension.class)
 class RestIT {
-    private static final FakeCluster CLUSTER = new FakeCluster(5_000);
+    private static FakeCluster cluster;
     private static final WebGroup WEB = new WebGroup();
-    private static final Vertx CALLER = Vertx.vertx();
-    private static final HttpClientAgent HTTP = CALLER.createHttpClient();
+    private static Vertx vertx;
+    private static HttpClientAgent http;
 
     private record Answer(int status, Map<String, String> headers, Buffer body) {
         JsonObject json() {
@@ -57,16 +60,17 @@ class RestIT {
     }
 
     @BeforeAll
-    static void start() throws Exception {
-        WEB.deploy(CLUSTER.node(), Settings.of(Map.of("web.port", "0", "web.query-timeout", "500ms")))
+    static void start(Vertx started) throws Exception {
+        vertx = started;
+        cluster = new FakeCluster(vertx, 5_000);
+        http = vertx.createHttpClient();
+        WEB.deploy(cluster.node(), Settings.of(Map.of("web.port", "0", "web.query-timeout", "500ms")))
                 .await(20, TimeUnit.SECONDS);
     }
 
     @AfterAll
     static void stop() throws Exception {
-        CALLER.close().await(20, TimeUnit.SECONDS);
         WEB.stop().await(20, TimeUnit.SECONDS);
-        CLUSTER.vertx.close().await(20, TimeUnit.SECONDS);
     }
 
     @Test
@@ -74,7 +78,7 @@ class RestIT {
         JsonArray books = new JsonArray("""
             [{"venue":"kraken","time":1000,"bids":[{"price":"1.5","quantity":"2"}],"asks":[]}]\
             """);
-        CLUSTER.vertx.eventBus().consumer(Stage.venueBook(5), query -> query.reply(books));
+        cluster.vertx.eventBus().consumer(Stage.venueBook(5), query -> query.reply(books));
 
         assertThat(valid("venueBooks", get("/v1/analysis/books/S00005")).getJsonArray("books"))
                 .isEqualTo(books);
@@ -85,7 +89,7 @@ class RestIT {
     @Test
     void aProgramGetsTheStatesOfAPatternByWebSocket() throws Exception {
         BlockingQueue<String> messages = new LinkedBlockingQueue<>();
-        WebSocketClient client = CALLER.createWebSocketClient();
+        WebSocketClient client = vertx.createWebSocketClient();
         client.connect(WEB.port(), "localhost", "/v1/analysis/stream")
                 .compose(socket -> socket.textMessageHandler(messages::add)
                         .writeTextMessage(JsonObject.of("type", "subscribe", "channel", "states", "symbol", "S0499?")
@@ -93,7 +97,7 @@ class RestIT {
                 .await(20, TimeUnit.SECONDS);
 
         assertThat(messages.poll(20, TimeUnit.SECONDS)).contains("{\"instruments\":10}");
-        CLUSTER.publish(4_990, 1_000, 10_100);
+        cluster.publish(4_990, 1_000, 10_100);
         assertThat(messages.poll(20, TimeUnit.SECONDS)).contains("\"states\":[{\"symbol\":\"S0499");
         client.close().await(20, TimeUnit.SECONDS);
     }
@@ -201,7 +205,7 @@ class RestIT {
 
     @Test
     void everyCallRejectsUnknownMissingAndEmptyParameters() throws Exception {
-        JsonObject document = Contract.read(CALLER, AnalysisApi.GROUP)
+        JsonObject document = Contract.read(vertx, AnalysisApi.GROUP)
                 .await(20, TimeUnit.SECONDS)
                 .document();
         assertThat(ContractCalls.unexpectedErrors(
@@ -237,7 +241,7 @@ class RestIT {
 
     @Test
     void aCallWithoutAnAnswerOfTheOwnerFailsAfterTheTimeout() throws Exception {
-        FakeCluster silent = new FakeCluster(10);
+        FakeCluster silent = new FakeCluster(Vertx.vertx(), 10);
         WebGroup web = new WebGroup();
         web.deploy(silent.node(), Settings.of(Map.of("web.port", "0", "web.query-timeout", "100ms")))
                 .await(20, TimeUnit.SECONDS);
@@ -247,12 +251,12 @@ class RestIT {
         assertThat(answer.json().getString("code")).isEqualTo("unavailable");
         assertThat(answer.header("retry-after")).isEqualTo("1");
         web.stop().await(20, TimeUnit.SECONDS);
-        silent.vertx.close().await(20, TimeUnit.SECONDS);
+        silent.vertx.close().await();
     }
 
     @Test
     void anInstrumentRemovedDuringTheStartDisappears() throws Exception {
-        FakeCluster changing = new FakeCluster(10);
+        FakeCluster changing = new FakeCluster(Vertx.vertx(), 10);
         changing.afterUniverseRequest(() -> changing.remove("S00003"));
         WebGroup web = new WebGroup();
         web.deploy(changing.node(), Settings.of(Map.of("web.port", "0"))).await(20, TimeUnit.SECONDS);
@@ -260,7 +264,7 @@ class RestIT {
         Eventually.equal(9, () -> total(web.port()));
 
         web.stop().await(20, TimeUnit.SECONDS);
-        changing.vertx.close().await(20, TimeUnit.SECONDS);
+        changing.vertx.close().await();
     }
 
     private static int total(int port) {
@@ -353,8 +357,7 @@ class RestIT {
 
     private static JsonObject valid(String operation, Answer answer) throws Exception {
         assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
-        OpenApiLibrary.check(CALLER, AnalysisApi.GROUP, operation, answer.body())
-                .await(20, TimeUnit.SECONDS);
+        OpenApiLibrary.check(vertx, AnalysisApi.GROUP, operation, answer.body()).await(20, TimeUnit.SECONDS);
         return answer.json();
     }
 
@@ -371,7 +374,7 @@ class RestIT {
         headers.forEach(options::putHeader);
         // Runs on a context of the caller, so that no part of the response arrives before its handler is set.
         Promise<Answer> answered = Promise.promise();
-        CALLER.runOnContext(now -> HTTP.request(options)
+        vertx.runOnContext(now -> http.request(options)
                 .compose(HttpClientRequest::send)
                 .compose(response -> response.body().map(body -> answer(response, body)))
                 .onComplete(answered::complete, answered::fail));

@@ -6,12 +6,12 @@ import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.platform.flow.InboundSequence;
 import io.vertx.core.Context;
-import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -20,38 +20,36 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends and receives batches on a real event bus. */
+@ExtendWith(VertxExtension.class)
 class BatchBusTest {
     private static final long EPOCH = 1_000;
     private static final int WINDOW = 4;
     private static final long TIMEOUT_SECONDS = 30;
 
-    private final Vertx vertx = Vertx.vertx();
-    private final Context context = vertx.getOrCreateContext();
+    private Vertx vertx;
+    private Context context;
     private final BlockingQueue<SignalBatch> received = new LinkedBlockingQueue<>();
     private final AtomicLong lost = new AtomicLong();
     private final AtomicLong duplicates = new AtomicLong();
 
     @BeforeEach
-    void register() {
+    void register(Vertx vertx) {
+        this.vertx = vertx;
+        context = vertx.getOrCreateContext();
         BatchMessageCodec.register(vertx.eventBus());
-    }
-
-    @AfterEach
-    void close() {
-        await(vertx.close());
     }
 
     @Test
     void nothingIsSentWithoutAReceiverAndNoMoreThanTheWindowWithOne() throws Exception {
         BatchSender<SignalBatch> sender = sender();
-        await(sender.registered());
+        sender.registered().await();
         assertThat(on(sender::ready)).isFalse();
         Promise<Void> attached = Promise.promise();
         on(() -> {
@@ -59,7 +57,7 @@ class BatchBusTest {
             return true;
         });
         BatchReceiver<SignalBatch> receiver = receiver();
-        await(attached.future());
+        attached.future().await();
 
         int sent = on(() -> {
             int count = 0;
@@ -77,7 +75,7 @@ class BatchBusTest {
             receiver.acknowledge(batch(2));
             return true;
         });
-        await(drained.future());
+        drained.future().await();
         assertThat(on(sender::inFlight)).isEqualTo(2);
     }
 
@@ -90,7 +88,7 @@ class BatchBusTest {
             return true;
         });
         BatchReceiver<SignalBatch> first = receiver();
-        await(attached.future());
+        attached.future().await();
         Promise<Void> drained = Promise.promise();
         on(() -> {
             for (int i = 0; i < 3; i++) {
@@ -104,8 +102,8 @@ class BatchBusTest {
             first.acknowledge(batch(2));
             return true;
         });
-        await(drained.future());
-        await(first.close());
+        drained.future().await();
+        first.close().await();
 
         receiver();
         assertThat(sequences(1)).containsExactly(3L);
@@ -177,7 +175,7 @@ class BatchBusTest {
     @Test
     void aReceiverFollowsANewSenderWithAHigherEpoch() throws Exception {
         BatchReceiver<SignalBatch> receiver = receiver();
-        await(receiver.registered());
+        receiver.registered().await();
         for (long epoch = EPOCH; epoch < EPOCH + 3; epoch++) {
             long term = epoch;
             long sent = epoch - EPOCH;
@@ -194,7 +192,7 @@ class BatchBusTest {
             });
             assertThat(received.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS))
                     .isEqualTo(new SignalBatch(new BatchHeader(0, term, sent + 1, 0, 0, 42), List.of()));
-            await(sender.close());
+            sender.close().await();
         }
         assertThat(duplicates).hasValue(0);
     }
@@ -209,13 +207,13 @@ class BatchBusTest {
             return true;
         });
         receiver();
-        await(attached.future());
+        attached.future().await();
         on(() -> {
             before.send(0, 0, header -> new SignalBatch(header, List.of()));
             return before.send(0, 0, header -> new SignalBatch(header, List.of()));
         });
         assertThat(sequences(2)).containsExactly(1L, 2L);
-        await(before.close());
+        before.close().await();
 
         Promise<Void> attachedAgain = Promise.promise();
         on(() -> {
@@ -229,7 +227,7 @@ class BatchBusTest {
             return again;
         });
 
-        await(attachedAgain.future());
+        attachedAgain.future().await();
         assertThat(sequences(1)).containsExactly(3L);
         assertThat(duplicates).hasValue(1);
     }
@@ -239,13 +237,13 @@ class BatchBusTest {
     void aReceiverAttachesToTheSuccessorOfADeadSenderAndIgnoresALateAnswer() throws Exception {
         Promise<Message<JsonObject>> requested = Promise.promise();
         MessageConsumer<JsonObject> dead = vertx.eventBus().consumer(Stage.SIGNALS.control(0), requested::tryComplete);
-        await(dead.completion());
+        dead.completion().await();
         BatchReceiver<SignalBatch> receiver = receiver();
-        Message<JsonObject> unanswered = await(requested.future());
-        await(dead.unregister());
+        Message<JsonObject> unanswered = requested.future().await();
+        dead.unregister().await();
 
         BatchSender<SignalBatch> sender = sender();
-        await(receiver.senderFound());
+        receiver.senderFound().await();
         on(() -> {
             unanswered.reply(new JsonObject().put("epoch", EPOCH - 1).put("first", 100));
             sender.send(0, 0, header -> new SignalBatch(header, List.of()));
@@ -259,9 +257,10 @@ class BatchBusTest {
     @Test
     void aReceiverRepeatsAnUnansweredRequest() throws Exception {
         BlockingQueue<Message<JsonObject>> requests = new LinkedBlockingQueue<>();
-        await(vertx.eventBus()
+        vertx.eventBus()
                 .<JsonObject>consumer(Stage.SIGNALS.control(0), requests::add)
-                .completion());
+                .completion()
+                .await();
         receiver();
 
         // By default, the event bus waits for an answer for 30 s.
@@ -273,9 +272,10 @@ class BatchBusTest {
     void aPublisherNumbersBatchesAndDoesNotWaitForReceivers() throws Exception {
         BatchPublisher<SignalBatch> publisher =
                 new BatchPublisher<>(vertx.eventBus(), Stage.SIGNALS, 0, EPOCH, 0, () -> 42, FlowCounters.NONE);
-        await(vertx.eventBus()
+        vertx.eventBus()
                 .<SignalBatch>consumer(Stage.SIGNALS.address(0), message -> received.add(message.body()))
-                .completion());
+                .completion()
+                .await();
         for (int i = 0; i < 3; i++) {
             publisher.publish(publisher.number(7, 8, header -> new SignalBatch(header, List.of())));
         }
@@ -317,14 +317,7 @@ class BatchBusTest {
     private <T> T on(Supplier<T> action) {
         Promise<T> promise = Promise.promise();
         context.runOnContext(ignored -> promise.complete(action.get()));
-        return await(promise.future());
-    }
-
-    private static <T> T await(Future<T> future) {
-        return future.toCompletionStage()
-                .toCompletableFuture()
-                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .join();
+        return promise.future().await();
     }
 
     private final class CountedLoss implements FlowCounters {

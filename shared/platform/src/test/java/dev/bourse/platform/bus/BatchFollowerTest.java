@@ -10,6 +10,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -20,18 +21,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A follower of a stream with a log gets each batch once and in order, live or from the log. */
+@ExtendWith(VertxExtension.class)
 class BatchFollowerTest {
     private static final long TIMEOUT_SECONDS = 30;
     private static final int SLICE = 3;
     private static final long EPOCH = 7;
 
-    private final Vertx vertx = Vertx.vertx();
-    private final Context context = vertx.getOrCreateContext();
+    private Vertx vertx;
+    private Context context;
     private final BlockingQueue<SignalBatch> received = new LinkedBlockingQueue<>();
     private final AtomicLong lost = new AtomicLong();
     private final Promise<Void> observed = Promise.promise();
@@ -41,35 +43,34 @@ class BatchFollowerTest {
     /** The log, on the context. */
     private final List<SignalBatch> log = new ArrayList<>();
 
-    private final Observers<SignalBatch> owner = new Observers<>(
-            vertx.eventBus(),
-            Stage.SIGNALS,
-            0,
-            EPOCH,
-            0,
-            System::nanoTime,
-            FlowCounters.NONE,
-            since -> batch(this.newest));
+    private Observers<SignalBatch> owner;
     private long first = 1;
     private long newest;
 
     @BeforeEach
-    void register() {
+    void register(Vertx vertx) {
+        this.vertx = vertx;
+        context = vertx.getOrCreateContext();
+        owner = new Observers<>(
+                vertx.eventBus(),
+                Stage.SIGNALS,
+                0,
+                EPOCH,
+                0,
+                System::nanoTime,
+                FlowCounters.NONE,
+                since -> batch(this.newest));
         BatchMessageCodec.register(vertx.eventBus());
-        await(on(() -> vertx.eventBus()
-                .<JsonObject>consumer(Stage.SIGNALS.query(0), question -> {
-                    owner.takes(question);
-                    if ("observe".equals(question.body().getString("op"))) {
-                        observers.add(question.body().getString("observer"));
-                        observed.tryComplete();
-                    }
-                })
-                .completion()));
-    }
-
-    @AfterEach
-    void close() {
-        await(vertx.close());
+        on(() -> vertx.eventBus()
+                        .<JsonObject>consumer(Stage.SIGNALS.query(0), question -> {
+                            owner.takes(question);
+                            if ("observe".equals(question.body().getString("op"))) {
+                                observers.add(question.body().getString("observer"));
+                                observed.tryComplete();
+                            }
+                        })
+                        .completion())
+                .await();
     }
 
     @Test
@@ -142,7 +143,7 @@ class BatchFollowerTest {
             self.getFirst().caughtUpHandler(done::tryComplete);
             return acknowledge(self.getFirst(), 10);
         });
-        await(done.future());
+        done.future().await();
         assertThat(on(() -> self.getFirst().caughtUp())).isTrue();
     }
 
@@ -154,8 +155,8 @@ class BatchFollowerTest {
     private void follow() {
         BatchFollower<SignalBatch> follower =
                 on(() -> new BatchFollower<>(vertx, Stage.SIGNALS, 0, this::read, new Lost(), received::add));
-        await(follower.registered());
-        await(observed.future());
+        follower.registered().await();
+        observed.future().await();
     }
 
     private Future<BatchSource.Slice<SignalBatch>> read(long after) {
@@ -210,14 +211,7 @@ class BatchFollowerTest {
     private <T> T on(Supplier<T> action) {
         Promise<T> promise = Promise.promise();
         context.runOnContext(ignored -> promise.complete(action.get()));
-        return await(promise.future());
-    }
-
-    private static <T> T await(Future<T> future) {
-        return future.toCompletionStage()
-                .toCompletableFuture()
-                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .join();
+        return promise.future().await();
     }
 
     private final class Lost implements FlowCounters {

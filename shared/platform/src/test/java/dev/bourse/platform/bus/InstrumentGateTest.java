@@ -4,30 +4,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.platform.partition.Partitions;
 import io.vertx.core.Context;
-import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Ticks that arrive before their instrument wait for it, but not forever. */
+@ExtendWith(VertxExtension.class)
 class InstrumentGateTest {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final Duration SHORT = Duration.ofMillis(1);
 
-    private final Vertx vertx = Vertx.vertx();
-    private final Context context = vertx.getOrCreateContext();
+    private Vertx vertx;
+    private Context context;
     private final Set<Integer> known = new HashSet<>();
     private final Promise<Void> opened = Promise.promise();
 
-    @AfterEach
-    void close() {
-        await(vertx.close());
+    @BeforeEach
+    void start(Vertx vertx) {
+        this.vertx = vertx;
+        context = vertx.getOrCreateContext();
     }
 
     @Test
@@ -59,7 +61,7 @@ class InstrumentGateTest {
     void afterTheGracePeriodNoBatchWaitsForThatInstrument() {
         InstrumentGate gate = gate(SHORT);
         assertThat(passes(gate, 64, 64)).isFalse();
-        await(opened.future());
+        opened.future().await();
         assertThat(passes(gate, 64, 64)).isTrue();
         assertThat(passes(gate, 64, 128)).isFalse();
     }
@@ -75,13 +77,6 @@ class InstrumentGateTest {
     private <T> T on(Supplier<T> action) {
         Promise<T> promise = Promise.promise();
         context.runOnContext(ignored -> promise.complete(action.get()));
-        return await(promise.future());
-    }
-
-    private static <T> T await(Future<T> future) {
-        return future.toCompletionStage()
-                .toCompletableFuture()
-                .orTimeout(30, TimeUnit.SECONDS)
-                .join();
+        return promise.future().await();
     }
 }

@@ -10,34 +10,34 @@ import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.flow.ObserverWindow;
 import io.vertx.core.Context;
-import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Observers have a bounded cost, and never slow down the owner or each other. */
+@ExtendWith(VertxExtension.class)
 class ObserversTest {
     private static final long TIMEOUT_SECONDS = 30;
     private static final long EPOCH = 7;
     private static final int ROWS = 10;
     private static final long MANY = 20_000;
 
-    private final Vertx vertx = Vertx.vertx();
-    private final Context context = vertx.getOrCreateContext();
+    private Vertx vertx;
+    private Context context;
     private final AtomicLong nanos = new AtomicLong(1);
     private final Counts counts = new Counts();
     private final BlockingQueue<Message<TickBatch>> paused = new LinkedBlockingQueue<>();
@@ -92,18 +92,16 @@ class ObserversTest {
     }
 
     @BeforeEach
-    void start() {
+    void start(Vertx vertx) {
+        this.vertx = vertx;
+        context = vertx.getOrCreateContext();
         BatchMessageCodec.register(vertx.eventBus());
         owner = owner(EPOCH, 0);
-        await(on(() -> vertx.eventBus()
-                .<JsonObject>consumer(Stage.TICKS.query(0), message -> owner.takes(message))
-                .completion()));
-        await(vertx.eventBus().<TickBatch>consumer("paused", paused::add).completion());
-    }
-
-    @AfterEach
-    void close() {
-        await(vertx.close());
+        on(() -> vertx.eventBus()
+                        .<JsonObject>consumer(Stage.TICKS.query(0), message -> owner.takes(message))
+                        .completion())
+                .await();
+        vertx.eventBus().<TickBatch>consumer("paused", paused::add).completion().await();
     }
 
     @Test
@@ -193,7 +191,7 @@ class ObserversTest {
             }
         }
         assertThat(paused).hasSize(ObserverWindow.MOST_BATCHES);
-        await(on(observation::close));
+        on(observation::close).await();
         publish(1);
         assertThat(seen).isEmpty();
     }
@@ -246,14 +244,19 @@ class ObserversTest {
         BlockingQueue<Message<SignalBatch>> signals = new LinkedBlockingQueue<>();
         BatchPublisher<SignalBatch> publisher =
                 on(() -> new BatchPublisher<>(vertx.eventBus(), Stage.SIGNALS, 0, EPOCH, 4, nanos::get, counts));
-        await(on(() -> vertx.eventBus()
-                .<JsonObject>consumer(
-                        Stage.SIGNALS.query(0), message -> publisher.observers().takes(message))
-                .completion()));
-        await(vertx.eventBus().<SignalBatch>consumer("signals", signals::add).completion());
+        on(() -> vertx.eventBus()
+                        .<JsonObject>consumer(
+                                Stage.SIGNALS.query(0),
+                                message -> publisher.observers().takes(message))
+                        .completion())
+                .await();
+        vertx.eventBus()
+                .<SignalBatch>consumer("signals", signals::add)
+                .completion()
+                .await();
         JsonObject request =
                 new JsonObject().put("op", "observe").put("observer", "signals").put("sequence", 4);
-        await(vertx.eventBus().request(Stage.SIGNALS.query(0), request));
+        vertx.eventBus().request(Stage.SIGNALS.query(0), request).await();
         int more = ObserverWindow.MOST_BATCHES + 9;
         on(() -> {
             for (int i = 0; i < more; i++) {
@@ -299,7 +302,7 @@ class ObserversTest {
                         answered.tryComplete();
                     }
                 }));
-        await(answered.future());
+        answered.future().await();
         return observation;
     }
 
@@ -310,7 +313,9 @@ class ObserversTest {
     private JsonObject ask(String observer) {
         JsonObject request =
                 new JsonObject().put("op", "observe").put("observer", observer).put("sequence", 0);
-        return await(vertx.eventBus().<JsonObject>request(Stage.TICKS.query(0), request))
+        return vertx.eventBus()
+                .<JsonObject>request(Stage.TICKS.query(0), request)
+                .await()
                 .body();
     }
 
@@ -374,20 +379,6 @@ class ObserversTest {
     private <T> T on(Supplier<T> action) {
         Promise<T> promise = Promise.promise();
         context.runOnContext(ignored -> promise.complete(action.get()));
-        return await(promise.future());
-    }
-
-    private static <T> T await(Future<T> future) {
-        try {
-            return future.toCompletionStage()
-                    .toCompletableFuture()
-                    .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                    .join();
-        } catch (CompletionException failed) {
-            if (failed.getCause() instanceof RuntimeException cause) {
-                throw cause;
-            }
-            throw failed;
-        }
+        return promise.future().await();
     }
 }

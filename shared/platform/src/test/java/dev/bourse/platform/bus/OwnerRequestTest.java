@@ -3,44 +3,48 @@ package dev.bourse.platform.bus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Context;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Requests reach the owner of a partition again after a failover. */
+@ExtendWith(VertxExtension.class)
 class OwnerRequestTest {
     private static final String ADDRESS = "owner";
     private static final long TIMEOUT_SECONDS = 30;
     /** No request times out in a test. */
     private static final long NEVER_MILLIS = 600_000;
 
-    private final Vertx vertx = Vertx.vertx();
-    private final Context context = vertx.getOrCreateContext();
+    private Vertx vertx;
+    private Context context;
     private final BlockingQueue<Message<JsonObject>> requests = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
     private final AtomicInteger absences = new AtomicInteger();
-    private final OwnerRequest<String> request = new OwnerRequest<>(
-            vertx,
-            ADDRESS,
-            () -> new JsonObject().put("op", "latest"),
-            answer -> {
-                answers.add(answer);
-                return !answer.equals("former owner");
-            },
-            absences::incrementAndGet,
-            NEVER_MILLIS);
+    private OwnerRequest<String> request;
 
-    @AfterEach
-    void close() {
-        await(vertx.close());
+    @BeforeEach
+    void start(Vertx vertx) {
+        this.vertx = vertx;
+        context = vertx.getOrCreateContext();
+        request = new OwnerRequest<>(
+                vertx,
+                ADDRESS,
+                () -> new JsonObject().put("op", "latest"),
+                answer -> {
+                    answers.add(answer);
+                    return !answer.equals("former owner");
+                },
+                absences::incrementAndGet,
+                NEVER_MILLIS);
     }
 
     @Test
@@ -60,7 +64,7 @@ class OwnerRequestTest {
         MessageConsumer<JsonObject> dead = owner();
         context.runOnContext(own -> request.ask());
         Message<JsonObject> unanswered = received();
-        await(dead.unregister());
+        dead.unregister().await();
 
         owner();
         context.runOnContext(own -> request.ownerChanged());
@@ -98,7 +102,7 @@ class OwnerRequestTest {
 
     private MessageConsumer<JsonObject> owner() {
         MessageConsumer<JsonObject> consumer = vertx.eventBus().consumer(ADDRESS, requests::add);
-        await(consumer.completion());
+        consumer.completion().await();
         return consumer;
     }
 
@@ -110,12 +114,5 @@ class OwnerRequestTest {
 
     private String answer() throws InterruptedException {
         return answers.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    }
-
-    private static <T> T await(Future<T> future) {
-        return future.toCompletionStage()
-                .toCompletableFuture()
-                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .join();
     }
 }

@@ -1,6 +1,5 @@
 package dev.bourse.platform.cluster;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
@@ -62,8 +61,8 @@ class ClusterMinimumIT {
         try (TestNode first = cluster.start("data")) {
             TestNode second = cluster.start("data");
             ReplayLog log = first.node().logs().ticks();
-            await(log.open(7, 1));
-            await(log.append(7, 1, List.of(entry(1)), Optional.empty()));
+            log.open(7, 1).await();
+            log.append(7, 1, List.of(entry(1)), Optional.empty()).await();
 
             second.kill();
             // The protection detects the loss slightly later than the membership does.
@@ -76,7 +75,7 @@ class ClusterMinimumIT {
                             .hasMinimumSize());
 
             Future<?> refused = log.append(7, 1, List.of(entry(2)), Optional.empty());
-            assertThat(Assertions.catchThrowable(() -> await(refused)))
+            assertThat(Assertions.catchThrowable(() -> refused.await()))
                     .isInstanceOf(SplitBrainProtectionException.class);
         }
     }
@@ -88,7 +87,7 @@ class ClusterMinimumIT {
             assertThat(agreed.isComplete()).isFalse();
 
             try (TestNode second = cluster.start("data")) {
-                await(agreed);
+                agreed.await();
                 assertThat(second.node().partitions().count()).isEqualTo(64);
             }
         }
@@ -130,7 +129,10 @@ class ClusterMinimumIT {
     }
 
     private void register(TestNode node, String name) {
-        await(node.node().ownership().register("state", new RecordingOwner(name, journal)));
+        node.node()
+                .ownership()
+                .register("state", new RecordingOwner(name, journal))
+                .await();
     }
 
     private static Set<Integer> both(TestNode first, TestNode second) {

@@ -1,6 +1,5 @@
 package dev.bourse.platform.cluster;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.platform.cluster.replay.ReplayLog;
@@ -28,8 +27,8 @@ class ClusterRegistryIT {
             register(second);
             TestNode.awaitShares("state", first, second);
             ReplayLog log = first.node().logs().ticks();
-            await(log.open(3, 5));
-            await(log.append(3, 5, List.of(entry(1), entry(2)), Optional.empty()));
+            log.open(3, 5).await();
+            log.append(3, 5, List.of(entry(1), entry(2)), Optional.empty()).await();
 
             Eventually.equal(
                     true,
@@ -78,7 +77,10 @@ class ClusterRegistryIT {
     }
 
     private static void register(TestNode node) {
-        await(node.node().ownership().register("state", new RecordingOwner("any", new RecordingOwner.Journal())));
+        node.node()
+                .ownership()
+                .register("state", new RecordingOwner("any", new RecordingOwner.Journal()))
+                .await();
     }
 
     private static int held(TestNode node) {
@@ -86,7 +88,7 @@ class ClusterRegistryIT {
     }
 
     private static JsonObject view(TestNode node) {
-        return await(node.membership().registry().view());
+        return node.membership().registry().view().await();
     }
 
     private static Map<String, String> groups(JsonObject view) {

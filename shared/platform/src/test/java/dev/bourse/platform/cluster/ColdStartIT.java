@@ -1,6 +1,5 @@
 package dev.bourse.platform.cluster;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.instrument.Instrument;
@@ -29,7 +28,11 @@ class ColdStartIT {
         TestNode.TestCluster before = TestNode.cluster();
         TestNode formerOwner = start(before, "a");
         TestNode lastOwner = start(before, "b");
-        Instrument acme = await(formerOwner.node().instruments().add(new InstrumentDraft("ACME", 2, 0, 1, 1, 100)));
+        Instrument acme = formerOwner
+                .node()
+                .instruments()
+                .add(new InstrumentDraft("ACME", 2, 0, 1, 1, 100))
+                .await();
         Eventually.equal(1, () -> lastOwner.node().instruments().universe().size());
         write(formerOwner.node().logs(), 1, 1);
         write(lastOwner.node().logs(), 2, 2);
@@ -42,13 +45,13 @@ class ColdStartIT {
         Future<Void> working = early.membership().agree();
         TestNode late = start(after, "b");
         try {
-            await(working);
+            working.await();
 
             Logs logs = early.node().logs();
             assertThat(early.node().instruments().universe().instruments()).containsExactly(acme);
-            assertThat(await(logs.ticks().read(0, 0)).entries()).containsExactly(entry(1), entry(2));
-            assertThat(await(logs.ticks().head(0)).mark()).isEqualTo(mark(2));
-            assertThat(await(logs.checkpoints("state").find(0)).newestFirst())
+            assertThat(logs.ticks().read(0, 0).await().entries()).containsExactly(entry(1), entry(2));
+            assertThat(logs.ticks().head(0).await().mark()).isEqualTo(mark(2));
+            assertThat(logs.checkpoints("state").find(0).await().newestFirst())
                     .containsExactly(checkpoint(2), checkpoint(1));
 
             write(logs, 3, 3);
@@ -67,11 +70,13 @@ class ColdStartIT {
 
     /** Takes partition 0 over, and writes a batch and a checkpoint. */
     private static void write(Logs logs, long epoch, int sequence) {
-        await(logs.ticks().open(0, epoch));
-        await(logs.ticks().append(0, epoch, List.of(entry(sequence)), Optional.of(mark(sequence))));
+        logs.ticks().open(0, epoch).await();
+        logs.ticks()
+                .append(0, epoch, List.of(entry(sequence)), Optional.of(mark(sequence)))
+                .await();
         CheckpointStore checkpoints = logs.checkpoints("state");
-        await(checkpoints.open(0, epoch));
-        await(checkpoints.store(0, epoch, checkpoint(sequence), sequence - 1L));
+        checkpoints.open(0, epoch).await();
+        checkpoints.store(0, epoch, checkpoint(sequence), sequence - 1L).await();
     }
 
     private static LogEntry entry(int sequence) {

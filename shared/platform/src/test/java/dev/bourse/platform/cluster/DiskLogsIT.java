@@ -1,6 +1,5 @@
 package dev.bourse.platform.cluster;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.instrument.Instrument;
@@ -41,13 +40,13 @@ class DiskLogsIT {
         Checkpoint checkpoint = new Checkpoint(4, new byte[1_000]);
         Instrument instrument;
         try (TestNode node = TestNode.stored(folder)) {
-            instrument = await(node.node().instruments().add(DRAFT));
+            instrument = node.node().instruments().add(DRAFT).await();
             ReplayLog ticks = node.node().logs().ticks();
-            await(ticks.open(3, 7));
-            await(ticks.append(3, 7, entries(1, 20), Optional.of(mark)));
+            ticks.open(3, 7).await();
+            ticks.append(3, 7, entries(1, 20), Optional.of(mark)).await();
             CheckpointStore checkpoints = node.node().logs().checkpoints("state");
-            await(checkpoints.open(3, 7));
-            await(checkpoints.store(3, 7, checkpoint, 0));
+            checkpoints.open(3, 7).await();
+            checkpoints.store(3, 7, checkpoint, 0).await();
             node.kill();
         }
         // The process has died while it wrote an entry.
@@ -56,13 +55,13 @@ class DiskLogsIT {
         try (TestNode node = TestNode.stored(folder)) {
             assertThat(node.node().instruments().universe().bySymbol("ACME")).contains(instrument);
             ReplayLog ticks = node.node().logs().ticks();
-            LogHead head = await(ticks.open(3, 1));
+            LogHead head = ticks.open(3, 1).await();
             assertThat(head.last()).isEqualTo(20);
             assertThat(head.mark()).isEqualTo(mark);
-            assertThat(await(ticks.read(3, 0)).entries()).isEqualTo(entries(1, 20));
-            await(ticks.append(3, 1, entries(21, 22), Optional.empty()));
-            assertThat(await(ticks.read(3, 0)).entries()).isEqualTo(entries(1, 22));
-            assertThat(await(node.node().logs().checkpoints("state").open(3, 1)))
+            assertThat(ticks.read(3, 0).await().entries()).isEqualTo(entries(1, 20));
+            ticks.append(3, 1, entries(21, 22), Optional.empty()).await();
+            assertThat(ticks.read(3, 0).await().entries()).isEqualTo(entries(1, 22));
+            assertThat(node.node().logs().checkpoints("state").open(3, 1).await())
                     .isEqualTo(new Checkpoints(1, List.of(checkpoint)));
         }
     }

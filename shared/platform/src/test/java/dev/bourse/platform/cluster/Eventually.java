@@ -47,7 +47,7 @@ public final class Eventually {
             if (expected.equals(observation.get())) {
                 reached.complete(true);
             }
-        } catch (RuntimeException broken) {
+        } catch (Exception broken) {
             reached.completeExceptionally(broken);
         }
     }

@@ -1,6 +1,5 @@
 package dev.bourse.platform.cluster;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,9 +20,10 @@ class InstrumentRegistryIT {
     void instrumentsGetIdsInTheirOrderAndTakenSymbolsStayAsTheyAre() {
         try (TestNode node = TestNode.alone()) {
             InstrumentRegistry registry = node.node().instruments();
-            await(registry.addAll(List.of(draft("A", 100), draft("B", 200))));
+            registry.addAll(List.of(draft("A", 100), draft("B", 200))).await();
 
-            List<Instrument> second = await(registry.addAll(List.of(draft("B", 999), draft("C", 300), draft("C", 1))));
+            List<Instrument> second = registry.addAll(List.of(draft("B", 999), draft("C", 300), draft("C", 1)))
+                    .await();
 
             assertThat(second)
                     .containsExactly(draft("B", 200).withId(1), draft("C", 300).withId(2));
@@ -32,7 +32,7 @@ class InstrumentRegistryIT {
                             draft("A", 100).withId(0),
                             draft("B", 200).withId(1),
                             draft("C", 300).withId(2));
-            assertThatThrownBy(() -> await(registry.add(draft("A", 5))))
+            assertThatThrownBy(() -> registry.add(draft("A", 5)).await())
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageStartingWith("symbol: 'A'");
         }
@@ -42,15 +42,15 @@ class InstrumentRegistryIT {
     void anIdIsNeverReused() {
         try (TestNode node = TestNode.alone()) {
             InstrumentRegistry registry = node.node().instruments();
-            Instrument first = await(registry.add(draft("A", 100)));
+            Instrument first = registry.add(draft("A", 100)).await();
 
-            await(registry.remove("A"));
-            Instrument second = await(registry.add(draft("A", 100)));
+            registry.remove("A").await();
+            Instrument second = registry.add(draft("A", 100)).await();
 
             assertThat(first.id()).isZero();
             assertThat(second.id()).isEqualTo(1);
             assertThat(registry.universe().instruments()).containsExactly(second);
-            assertThatThrownBy(() -> await(registry.remove("B"))).isInstanceOf(NoSuchElementException.class);
+            assertThatThrownBy(() -> registry.remove("B").await()).isInstanceOf(NoSuchElementException.class);
         }
     }
 
@@ -60,16 +60,17 @@ class InstrumentRegistryIT {
         try (TestNode first = cluster.start("data");
                 TestNode second = cluster.start("state")) {
             InstrumentRegistry registry = first.node().instruments();
-            await(registry.addAll(List.of(draft("A", 1), draft("B", 1), draft("C", 1))));
+            registry.addAll(List.of(draft("A", 1), draft("B", 1), draft("C", 1)))
+                    .await();
 
-            await(registry.removeAll(List.of("A", "C", "X")));
+            registry.removeAll(List.of("A", "C", "X")).await();
 
             assertThat(registry.universe().instruments())
                     .containsExactly(draft("B", 1).withId(1));
             Eventually.equal(
                     List.of(draft("B", 1).withId(1)),
                     () -> List.copyOf(second.node().instruments().universe().instruments()));
-            assertThat(await(registry.add(draft("A", 1))).id()).isEqualTo(3);
+            assertThat(registry.add(draft("A", 1)).await().id()).isEqualTo(3);
         }
     }
 
@@ -83,8 +84,8 @@ class InstrumentRegistryIT {
             List<InstrumentDraft> many =
                     IntStream.range(0, 1_000).mapToObj(i -> draft("S" + i, i)).toList();
 
-            await(first.node().instruments().addAll(many));
-            Instrument gone = await(first.node().instruments().remove("S7"));
+            first.node().instruments().addAll(many).await();
+            Instrument gone = first.node().instruments().remove("S7").await();
 
             List<InstrumentChange> expected = new ArrayList<>();
             IntStream.range(0, 1_000)

@@ -1,6 +1,5 @@
 package dev.bourse.platform.cluster;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -40,22 +39,24 @@ class LogsIT {
                     true, () -> first.node().hazelcast().getPartitionService().isClusterSafe());
             Logs logs = first.node().logs();
             IntStream.range(0, PARTITIONS).forEach(partition -> {
-                await(logs.ticks().open(partition, 7));
-                assertThat(await(logs.ticks().append(partition, 7, entries, Optional.of(mark))))
+                logs.ticks().open(partition, 7).await();
+                assertThat(logs.ticks()
+                                .append(partition, 7, entries, Optional.of(mark))
+                                .await())
                         .isEqualTo(new AppendResult(AppendResult.Outcome.APPENDED, 20, 20 * 165));
-                await(logs.ticks().trim(partition, 4));
-                await(logs.checkpoints("state").open(partition, 7));
-                await(logs.checkpoints("state").store(partition, 7, checkpoint, 0));
+                logs.ticks().trim(partition, 4).await();
+                logs.checkpoints("state").open(partition, 7).await();
+                logs.checkpoints("state").store(partition, 7, checkpoint, 0).await();
             });
             first.kill();
 
             Logs survivors = second.node().logs();
             IntStream.range(0, PARTITIONS).forEach(partition -> {
-                assertThat(await(survivors.ticks().open(partition, 8)))
+                assertThat(survivors.ticks().open(partition, 8).await())
                         .isEqualTo(new LogHead(8, 5, 20, 16 * 165, mark, new byte[] {20}));
-                assertThat(await(survivors.ticks().read(partition, 10)))
+                assertThat(survivors.ticks().read(partition, 10).await())
                         .isEqualTo(new LogSlice(5, 20, entries.subList(10, 20)));
-                assertThat(await(survivors.checkpoints("state").open(partition, 8)))
+                assertThat(survivors.checkpoints("state").open(partition, 8).await())
                         .isEqualTo(new Checkpoints(8, List.of(checkpoint)));
             });
         }
@@ -66,17 +67,19 @@ class LogsIT {
         try (TestNode node = TestNode.cluster().start("data")) {
             ReplayLog ticks = node.node().logs().ticks();
             CheckpointStore checkpoints = node.node().logs().checkpoints("state");
-            await(ticks.open(3, 8));
-            await(checkpoints.open(3, 8));
+            ticks.open(3, 8).await();
+            checkpoints.open(3, 8).await();
 
-            assertThatThrownBy(() -> await(ticks.open(3, 7))).isInstanceOf(ReplayLog.Fenced.class);
+            assertThatThrownBy(() -> ticks.open(3, 7).await()).isInstanceOf(ReplayLog.Fenced.class);
             LogEntry entry = new LogEntry(1, new byte[1], new byte[0]);
-            assertThat(await(ticks.append(3, 7, List.of(entry), Optional.empty())))
+            assertThat(ticks.append(3, 7, List.of(entry), Optional.empty()).await())
                     .isEqualTo(new AppendResult(AppendResult.Outcome.FENCED, 0, 0));
-            assertThatThrownBy(() -> await(checkpoints.store(3, 7, new Checkpoint(1, new byte[0]), 0)))
+            assertThatThrownBy(() -> checkpoints
+                            .store(3, 7, new Checkpoint(1, new byte[0]), 0)
+                            .await())
                     .isInstanceOf(ReplayLog.Fenced.class)
                     .hasMessage("partition 3: epoch 7 is fenced by epoch 8");
-            assertThat(await(checkpoints.find(3))).isEqualTo(new Checkpoints(8, List.of()));
+            assertThat(checkpoints.find(3).await()).isEqualTo(new Checkpoints(8, List.of()));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.bourse.platform.cluster;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.map.IMap;
@@ -66,7 +65,7 @@ class OwnershipIT {
             register(third, "third");
             Eventually.equal(planned(first, second, third), journal::owners);
 
-            await(second.node().ownership().leave());
+            second.node().ownership().leave().await();
 
             assertThat(held(second)).isEmpty();
             Eventually.equal(planned(first, third), journal::owners);
@@ -118,7 +117,10 @@ class OwnershipIT {
             register(first, "first");
             register(second, "second");
             RecordingOwner.Journal data = new RecordingOwner.Journal();
-            await(first.node().ownership().register("data", new RecordingOwner("first", data)));
+            first.node()
+                    .ownership()
+                    .register("data", new RecordingOwner("first", data))
+                    .await();
 
             Eventually.equal(planned(first, second), journal::owners);
             Eventually.equal(ALL, () -> data.owners().keySet());
@@ -137,7 +139,10 @@ class OwnershipIT {
     }
 
     private void register(TestNode node, String name) {
-        await(node.node().ownership().register("state", new RecordingOwner(name, journal)));
+        node.node()
+                .ownership()
+                .register("state", new RecordingOwner(name, journal))
+                .await();
         names.put(id(node), name);
     }
 

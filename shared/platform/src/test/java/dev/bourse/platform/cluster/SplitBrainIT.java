@@ -1,6 +1,5 @@
 package dev.bourse.platform.cluster;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -74,7 +73,7 @@ class SplitBrainIT {
                                 + " oldest member"));
         write(nodes.get(0), 3);
         Future<?> refused = others.getFirst().node().logs().ticks().append(0, term, entries(1, 99), Optional.empty());
-        assertThatThrownBy(() -> await(refused)).isInstanceOf(SplitBrainProtectionException.class);
+        assertThatThrownBy(() -> refused.await()).isInstanceOf(SplitBrainProtectionException.class);
 
         heal();
         for (TestNode node : nodes) {
@@ -166,7 +165,11 @@ class SplitBrainIT {
             });
         }
         for (int number = 0; number < count; number++) {
-            await(nodes.get(number).node().ownership().register("state", new RecordingOwner("n" + number, journal)));
+            nodes.get(number)
+                    .node()
+                    .ownership()
+                    .register("state", new RecordingOwner("n" + number, journal))
+                    .await();
         }
     }
 
@@ -206,9 +209,10 @@ class SplitBrainIT {
     /** Writes entries and a checkpoint to every partition, as an owner with a new epoch. */
     private void write(TestNode node, int batches) {
         term++;
-        await(Future.all(IntStream.range(0, PARTITIONS)
-                .mapToObj(partition -> write(node.node().logs(), partition, last + batches))
-                .toList()));
+        Future.all(IntStream.range(0, PARTITIONS)
+                        .mapToObj(partition -> write(node.node().logs(), partition, last + batches))
+                        .toList())
+                .await();
         last += batches;
     }
 
@@ -233,9 +237,12 @@ class SplitBrainIT {
     private static List<List<Long>> data(TestNode node) {
         return IntStream.range(0, PARTITIONS)
                 .mapToObj(partition -> {
-                    LogHead head = await(node.node().logs().ticks().head(partition));
-                    Checkpoints kept =
-                            await(node.node().logs().checkpoints("state").find(partition));
+                    LogHead head = node.node().logs().ticks().head(partition).await();
+                    Checkpoints kept = node.node()
+                            .logs()
+                            .checkpoints("state")
+                            .find(partition)
+                            .await();
                     return List.of(
                             head.epoch(),
                             head.last(),

@@ -17,9 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -28,7 +25,6 @@ import java.util.stream.Stream;
  * with the same name can join. The start takes a second, so share a node within a test class if possible.
  */
 public final class TestNode implements AutoCloseable {
-    private static final long TIMEOUT_SECONDS = 60;
 
     private static final Path CONFIG = config();
 
@@ -92,7 +88,7 @@ public final class TestNode implements AutoCloseable {
             throw new IllegalArgumentException(settings.faults().toString());
         }
         return new TestNode(
-                await(Membership.join(
+                Membership.join(
                                 options,
                                 ProcessIdentity.ofThisProcess(options.node(), List.of(groups)),
                                 telemetry,
@@ -105,7 +101,8 @@ public final class TestNode implements AutoCloseable {
                                         : joined.agree()
                                                 .map(joined)
                                                 .recover(refused -> joined.leave()
-                                                        .transform(left -> Future.<Membership>failedFuture(refused))))),
+                                                        .transform(left -> Future.<Membership>failedFuture(refused))))
+                        .await(),
                 telemetry);
     }
 
@@ -153,27 +150,13 @@ public final class TestNode implements AutoCloseable {
     /** Stops without handing partitions over, as a killed process does. */
     public void kill() {
         node().hazelcast().getLifecycleService().terminate();
-        await(node().vertx().close());
+        node().vertx().close().await();
     }
 
     @Override
     public void close() {
         if (node().hazelcast().getLifecycleService().isRunning()) {
-            await(membership.leave());
-        }
-    }
-
-    /** Waits for the result of a future on the test's thread. */
-    public static <T> T await(Future<T> future) {
-        try {
-            return future.toCompletionStage().toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof RuntimeException cause) {
-                throw cause;
-            }
-            throw new IllegalStateException(failed.getCause());
-        } catch (InterruptedException | TimeoutException unfinished) {
-            throw new IllegalStateException(unfinished);
+            membership.leave().await();
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.bourse.platform.cluster;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.multimap.MultiMap;
@@ -41,7 +40,7 @@ class VertxClusterIT {
             }
 
             consumer(asking, "late");
-            await(first.unregister());
+            first.unregister().await();
             Eventually.equal("late", () -> ask(living));
             Eventually.equal(
                     1,
@@ -77,17 +76,18 @@ class VertxClusterIT {
     private static MessageConsumer<String> consumer(TestNode node, String answer) {
         MessageConsumer<String> consumer =
                 node.node().vertx().eventBus().consumer(ADDRESS, message -> message.reply(answer));
-        await(consumer.completion());
+        consumer.completion().await();
         return consumer;
     }
 
     private static String ask(TestNode node) {
-        return await(node.node()
+        return node.node()
                 .vertx()
                 .eventBus()
                 .<String>request(ADDRESS, "", new DeliveryOptions().setSendTimeout(2_000))
                 .map(Message::body)
-                .otherwise(Throwable::getMessage));
+                .otherwise(Throwable::getMessage)
+                .await();
     }
 
     private static int members(TestNode node) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
@@ -13,27 +12,29 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.ServerSSLOptions;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
+@ExtendWith(VertxExtension.class)
 class CertificateTest {
 
     @TempDir
     private Path folder;
 
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
     private final PrometheusTelemetry telemetry = new PrometheusTelemetry();
 
-    @AfterEach
-    void end() throws Exception {
-        vertx.close().await(10, TimeUnit.SECONDS);
+    @BeforeEach
+    void start(Vertx vertx) {
+        this.vertx = vertx;
     }
 
     @Test
@@ -44,22 +45,23 @@ class CertificateTest {
         install("old", "old");
         Certificate certificate = certificate();
 
-        HttpServer server = await(certificate
+        HttpServer server = certificate
                 .load()
                 .compose(loaded -> vertx.createHttpServer(
                                 new HttpServerOptions().setSsl(true).setKeyCertOptions(loaded))
                         .requestHandler(request -> request.response().end())
-                        .listen(0, "127.0.0.1")));
+                        .listen(0, "127.0.0.1"))
+                .await();
         certificate.renew(server, new ServerSSLOptions());
         assertThat(served(server)).isEqualTo("CN=old");
 
         install("new", "old");
-        assertThat(await(certificate.update())).isFalse();
+        assertThat(certificate.update().await()).isFalse();
         assertThat(served(server)).isEqualTo("CN=old");
         assertThat(telemetry.scrape()).contains("bourse_certificate_broken 1");
 
         install("new", "new");
-        await(certificate.update());
+        certificate.update().await();
         assertThat(served(server)).isEqualTo("CN=new");
         assertThat(telemetry.scrape())
                 .contains("bourse_certificate_broken 0")
@@ -72,7 +74,7 @@ class CertificateTest {
         TestCertificates.create(folder, "one");
         TestCertificates.create(folder, "other");
         install("one", "other");
-        assertThatThrownBy(() -> await(certificate().load()))
+        assertThatThrownBy(() -> certificate().load().await())
                 .hasRootCauseMessage("the key does not belong to the certificate")
                 .isInstanceOf(StartFailure.class);
     }
@@ -89,15 +91,11 @@ class CertificateTest {
     private String served(HttpServer server) throws Exception {
         NetClient client = vertx.createNetClient(
                 new NetClientOptions().setSsl(true).setTrustAll(true).setHostnameVerificationAlgorithm(""));
-        NetSocket socket = await(client.connect(server.actualPort(), "127.0.0.1"));
+        NetSocket socket = client.connect(server.actualPort(), "127.0.0.1").await();
         String name = ((X509Certificate) socket.sslSession().getPeerCertificates()[0])
                 .getSubjectX500Principal()
                 .getName();
-        await(client.close());
+        client.close().await();
         return name;
-    }
-
-    private static <T> T await(Future<T> future) throws Exception {
-        return future.await(20, TimeUnit.SECONDS);
     }
 }

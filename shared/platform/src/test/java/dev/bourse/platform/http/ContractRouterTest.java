@@ -1,6 +1,5 @@
 package dev.bourse.platform.http;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.platform.config.HostPort;
@@ -11,6 +10,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.handler.BodyHandler;
+import io.vertx.junit5.VertxExtension;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,10 +20,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The behaviour that all APIs have in common. */
+@ExtendWith(VertxExtension.class)
 class ContractRouterTest {
     private static final JsonObject CONTRACT = new JsonObject("""
         {"paths": {
@@ -39,12 +41,11 @@ class ContractRouterTest {
                  "properties": {"size": {"type": "integer"}}}}}}}}}}\
         """);
 
-    private static final Vertx VERTX = Vertx.vertx();
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
     private static int port;
 
     @BeforeAll
-    static void listen() {
+    static void listen(Vertx vertx) {
         Contract contract = new Contract(CONTRACT);
         Operations operations = new Operations(contract)
                 .put("things", request -> {
@@ -57,18 +58,19 @@ class ContractRouterTest {
                                 : Future.failedFuture(
                                         Problem.of(ErrorCode.OVERLOADED).retryAfter(2)))
                 .put("change", request -> Future.succeededFuture(Reply.created(new JsonObject(request.body()))));
-        Router router = Router.router(VERTX);
+        Router router = Router.router(vertx);
         router.route().handler(BodyHandler.create(false).setBodyLimit(100));
         router.get("/v1/stream").handler(context -> Requests.checkHandshake(context.request(), true));
-        router.route().subRouter(ContractRouter.create(VERTX, contract, operations));
-        port = await(new HttpListener(VERTX, "test", HttpListener.bounded(new HostPort("127.0.0.1", 0))).start(router))
+        router.route().subRouter(ContractRouter.create(vertx, contract, operations));
+        port = new HttpListener(vertx, "test", HttpListener.bounded(new HostPort("127.0.0.1", 0)))
+                .start(router)
+                .await()
                 .actualPort();
     }
 
     @AfterAll
     static void close() {
         CLIENT.close();
-        await(VERTX.close());
     }
 
     @Test

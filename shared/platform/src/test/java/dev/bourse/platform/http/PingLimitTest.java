@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import dev.bourse.platform.config.HostPort;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
+import io.vertx.junit5.VertxExtension;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -17,18 +18,19 @@ import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class PingLimitTest {
     private static final int PAYLOAD = 125;
 
     /** A frame whose mask and payload are zeros. */
     private static final byte[] PING = Arrays.copyOf(new byte[] {(byte) 0x89, (byte) (0x80 | PAYLOAD)}, 6 + PAYLOAD);
 
-    private final Vertx vertx = Vertx.vertx();
     private final Socket client = new Socket();
 
     @BeforeEach
-    void openWebSocket() throws IOException {
+    void openWebSocket(Vertx vertx) throws IOException {
         Router router = Router.router(vertx);
         router.get("/").handler(context -> context.request().toWebSocket());
         int port = new HttpListener(vertx, "test", HttpListener.bounded(new HostPort("127.0.0.1", 0)))
@@ -52,7 +54,6 @@ class PingLimitTest {
     @AfterEach
     void close() throws IOException {
         client.close();
-        vertx.close().await();
     }
 
     @Test

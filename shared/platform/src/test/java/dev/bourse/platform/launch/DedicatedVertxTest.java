@@ -1,25 +1,26 @@
 package dev.bourse.platform.launch;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class DedicatedVertxTest {
     @Test
-    void aVertxThatIsStartedOnAnotherEventLoopUsesItsOwn() {
-        Vertx cluster = Vertx.vertx();
-        Vertx own = await(cluster.timer(1).map(onLoop -> DedicatedVertx.start(1)));
+    void aVertxThatIsStartedOnAnotherEventLoopUsesItsOwn(Vertx cluster) {
+        Vertx own = cluster.timer(1).map(onLoop -> DedicatedVertx.start(1)).await();
         try {
-            Vertx runsOn = await(own.timer(1)
+            Vertx runsOn = own.timer(1)
                     .map(onLoop ->
-                            Objects.requireNonNull(Vertx.currentContext()).owner()));
+                            Objects.requireNonNull(Vertx.currentContext()).owner())
+                    .await();
             assertSame(own, runsOn);
         } finally {
-            await(own.close());
-            await(cluster.close());
+            own.close().await();
         }
     }
 }

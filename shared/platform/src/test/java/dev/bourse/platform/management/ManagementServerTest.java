@@ -1,6 +1,5 @@
 package dev.bourse.platform.management;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.instrument.Instrument;
@@ -15,6 +14,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -26,22 +26,29 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Answers and rejects the requests of operators. */
+@ExtendWith(VertxExtension.class)
 class ManagementServerTest {
     private static final String TOKEN = "a token that is long enough";
     private static final String PATH = "/v1/admin/instruments";
 
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
     private final PrometheusTelemetry telemetry = new PrometheusTelemetry();
     private final Registry registry = new Registry();
     private final HttpClient client = HttpClient.newHttpClient();
 
+    @BeforeEach
+    void start(Vertx vertx) {
+        this.vertx = vertx;
+    }
+
     @AfterEach
     void close() {
         client.close();
-        await(vertx.close());
         telemetry.close();
     }
 
@@ -154,8 +161,9 @@ class ManagementServerTest {
 
     private int listen(Optional<String> token) {
         ManagementOptions options = new ManagementOptions(new HostPort("127.0.0.1", 0), token);
-        return await(new ManagementServer(vertx, options, telemetry, registry, () -> Future.failedFuture("no cluster"))
-                        .listen())
+        return new ManagementServer(vertx, options, telemetry, registry, () -> Future.failedFuture("no cluster"))
+                .listen()
+                .await()
                 .actualPort();
     }
 

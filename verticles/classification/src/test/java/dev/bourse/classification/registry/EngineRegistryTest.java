@@ -1,6 +1,5 @@
 package dev.bourse.classification.registry;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import dev.bourse.servers.EmbeddedRedis;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.junit5.VertxExtension;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
 import java.io.IOException;
@@ -28,22 +28,25 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a real Redis, payloads of engines are stored whole or not at all. */
+@ExtendWith(VertxExtension.class)
 class EngineRegistryTest {
     private static final int CHUNKS = 5;
 
     @TempDir
     Path folder;
 
-    private final Vertx vertx = Vertx.vertx();
+    private Vertx vertx;
     private EmbeddedRedis server;
     private RedisLink redis;
     private EngineRegistry registry;
 
     @BeforeEach
-    void start() {
+    void start(Vertx vertx) {
+        this.vertx = vertx;
         server = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp()).start();
         redis = RedisLink.open(
                 vertx, RedisAddress.parse(server.url()), Duration.ofSeconds(20), opened -> Future.succeededFuture());
@@ -52,7 +55,6 @@ class EngineRegistryTest {
 
     @AfterEach
     void stop() {
-        await(vertx.close());
         server.close();
     }
 
@@ -61,13 +63,15 @@ class EngineRegistryTest {
         Payload first = new Payload(1);
         Payload second = new Payload(2);
         Payload third = new Payload(3);
-        await(first.put());
-        await(second.put());
-        await(third.put());
+        first.put().await();
+        second.put().await();
+        third.put().await();
 
-        assertThat(await(registry.list()))
+        assertThat(registry.list().await())
                 .containsExactly(Map.entry("trend", new RegistryEntry(third.version, Optional.of(second.version), 7)));
-        Path file = await(new PayloadFolder(vertx, folder.resolve("other")).get(third.version, registry, done -> {}));
+        Path file = new PayloadFolder(vertx, folder.resolve("other"))
+                .get(third.version, registry, done -> {})
+                .await();
         assertThat(Files.readAllBytes(file)).isEqualTo(third.bytes);
         assertThat(keys()).containsExactlyInAnyOrder("engines", second.key(), third.key());
     }
@@ -77,12 +81,12 @@ class EngineRegistryTest {
         Payload first = new Payload(1);
         Payload refused = new Payload(2);
         Payload third = new Payload(3);
-        await(first.put());
-        await(refused.put());
-        await(registry.reportRefusal(refused.version, "it needs the lookback 50"));
-        await(third.put());
+        first.put().await();
+        refused.put().await();
+        registry.reportRefusal(refused.version, "it needs the lookback 50").await();
+        third.put().await();
 
-        assertThat(await(registry.list()))
+        assertThat(registry.list().await())
                 .containsExactly(Map.entry("trend", new RegistryEntry(third.version, Optional.of(first.version), 7)));
         assertThat(keys()).contains(first.key(), third.key()).doesNotContain(refused.key());
     }
@@ -91,27 +95,29 @@ class EngineRegistryTest {
     void anUploadThatWasCutShortIsNeverSeenAndContinuesWithTheMissingChunks() throws IOException {
         Payload first = new Payload(1);
         Payload second = new Payload(2);
-        await(first.put());
+        first.put().await();
         AtomicInteger reads = new AtomicInteger();
-        assertThatThrownBy(() -> await(registry.put(
-                        second.version,
-                        offset -> reads.incrementAndGet() > 3
-                                ? Future.failedFuture(new IOException("the disk has gone"))
-                                : second.read(offset),
-                        7,
-                        stored -> {})))
+        assertThatThrownBy(() -> registry.put(
+                                second.version,
+                                offset -> reads.incrementAndGet() > 3
+                                        ? Future.failedFuture(new IOException("the disk has gone"))
+                                        : second.read(offset),
+                                7,
+                                stored -> {})
+                        .await())
                 .hasMessageContaining("the disk has gone");
         assertThat(current()).isEqualTo(first.version);
 
         reads.set(0);
-        await(registry.put(
-                second.version,
-                offset -> {
-                    reads.incrementAndGet();
-                    return second.read(offset);
-                },
-                7,
-                stored -> {}));
+        registry.put(
+                        second.version,
+                        offset -> {
+                            reads.incrementAndGet();
+                            return second.read(offset);
+                        },
+                        7,
+                        stored -> {})
+                .await();
 
         assertThat(reads).hasValue(CHUNKS - 3);
         assertThat(current()).isEqualTo(second.version);
@@ -121,28 +127,31 @@ class EngineRegistryTest {
     void anUploadSurvivesACrashOfRedis() throws IOException {
         Payload payload = new Payload(1);
         AtomicInteger reads = new AtomicInteger();
-        await(registry.put(
-                payload.version,
-                offset -> {
-                    if (reads.incrementAndGet() == 3) {
-                        server.kill();
-                        server.start();
-                    }
-                    return payload.read(offset);
-                },
-                7,
-                stored -> {}));
-        Path file = await(new PayloadFolder(vertx, folder.resolve("other")).get(payload.version, registry, done -> {}));
+        registry.put(
+                        payload.version,
+                        offset -> {
+                            if (reads.incrementAndGet() == 3) {
+                                server.kill();
+                                server.start();
+                            }
+                            return payload.read(offset);
+                        },
+                        7,
+                        stored -> {})
+                .await();
+        Path file = new PayloadFolder(vertx, folder.resolve("other"))
+                .get(payload.version, registry, done -> {})
+                .await();
         assertThat(Files.readAllBytes(file)).isEqualTo(payload.bytes);
     }
 
     @Test
     void aPayloadThatDoesNotFitChangesNothing() throws IOException {
         Payload first = new Payload(1);
-        await(first.put());
-        await(redis.send(Request.cmd(Command.CONFIG, "SET", "maxmemory", "9mb")));
+        first.put().await();
+        redis.send(Request.cmd(Command.CONFIG, "SET", "maxmemory", "9mb")).await();
 
-        assertThatThrownBy(() -> await(new Payload(2).put()))
+        assertThatThrownBy(() -> new Payload(2).put().await())
                 .hasMessageStartingWith("Redis has no memory for trend version 2")
                 .hasMessageEndingWith("Raise its maxmemory or remove an engine. Nothing has changed");
 
@@ -153,28 +162,31 @@ class EngineRegistryTest {
     @Test
     void aDamagedPayloadIsRefusedAndLeavesNoFile() throws IOException {
         Payload payload = new Payload(1);
-        await(payload.put());
+        payload.put().await();
         byte[] chunk = Arrays.copyOf(payload.bytes, EngineRegistry.CHUNK_BYTES);
         chunk[17]++;
-        await(redis.send(Request.cmd(Command.HSET).arg(payload.key()).arg("0").arg(chunk)));
+        redis.send(Request.cmd(Command.HSET).arg(payload.key()).arg("0").arg(chunk))
+                .await();
         PayloadFolder other = new PayloadFolder(vertx, folder.resolve("other"));
 
-        assertThatThrownBy(() -> await(other.get(payload.version, registry, done -> {})))
+        assertThatThrownBy(
+                        () -> other.get(payload.version, registry, done -> {}).await())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("is damaged in Redis: it has the sha-256 ")
                 .hasMessageEndingWith("expected is " + payload.version.sha256() + ", store it again");
 
-        await(payload.put());
-        assertThat(Files.readAllBytes(await(other.get(payload.version, registry, done -> {}))))
+        payload.put().await();
+        assertThat(Files.readAllBytes(
+                        other.get(payload.version, registry, done -> {}).await()))
                 .isEqualTo(payload.bytes);
     }
 
     private EngineVersion current() {
-        return Objects.requireNonNull(await(registry.list()).get("trend")).current();
+        return Objects.requireNonNull(registry.list().await().get("trend")).current();
     }
 
     private List<String> keys() {
-        return await(redis.send(Request.cmd(Command.KEYS, "*"))).stream()
+        return redis.send(Request.cmd(Command.KEYS, "*")).await().stream()
                 .map(String::valueOf)
                 .toList();
     }

@@ -112,16 +112,17 @@ final class ExchangeFeedTest {
     }
 
     private void acquire(Optional<FeedPosition> after, int... partitions) {
-        TestNode.await(run.onContext(() -> {
-            for (int partition : partitions) {
-                run.feed().acquire(partition, after);
-            }
-            return Future.succeededFuture();
-        }));
+        run.onContext(() -> {
+                    for (int partition : partitions) {
+                        run.feed().acquire(partition, after);
+                    }
+                    return Future.succeededFuture();
+                })
+                .await();
     }
 
     private FeedPosition release(int partition) {
-        return TestNode.await(run.onContext(() -> run.feed().release(partition)));
+        return run.onContext(() -> run.feed().release(partition)).await();
     }
 
     private static int[] all() {
@@ -139,7 +140,7 @@ final class ExchangeFeedTest {
         start(ALL);
         acquire(Optional.empty(), all());
         Eventually.equal(SESSION.ticks(), () -> List.copyOf(run.ticks()));
-        TestNode.await(run.onContext(() -> run.feed().stop()));
+        run.onContext(() -> run.feed().stop()).await();
 
         Eventually.equal(List.of(false), () -> List.copyOf(closed));
     }
@@ -168,8 +169,8 @@ final class ExchangeFeedTest {
         Eventually.equal(SESSION.ticks(), () -> List.copyOf(run.ticks()));
         Eventually.equal(
                 (long) SESSION.outputs().size(),
-                () -> TestNode.await(run.onContext(
-                                () -> Future.succeededFuture(run.feed().position(0))))
+                () -> run.onContext(() -> Future.succeededFuture(run.feed().position(0)))
+                        .await()
                         .mark("output"));
     }
 
@@ -229,8 +230,8 @@ final class ExchangeFeedTest {
 
         Eventually.equal(
                 (long) SESSION.outputs().size(),
-                () -> TestNode.await(run.onContext(
-                                () -> Future.succeededFuture(run.feed().position(0))))
+                () -> run.onContext(() -> Future.succeededFuture(run.feed().position(0)))
+                        .await()
                         .mark("output"));
         assertThat(run.ticks()).isEqualTo(SESSION.ticks());
     }
@@ -243,8 +244,8 @@ final class ExchangeFeedTest {
                 true, () -> run.feed().report().ticks() == SESSION.ticks().size());
         Eventually.equal(
                 (long) SESSION.outputs().size(),
-                () -> TestNode.await(run.onContext(
-                                () -> Future.succeededFuture(run.feed().position(0))))
+                () -> run.onContext(() -> Future.succeededFuture(run.feed().position(0)))
+                        .await()
                         .mark("output"));
 
         assertThat(run.ticks()).isEmpty();

@@ -81,12 +81,13 @@ final class FeedRun {
         Settings settings = Settings.of(values);
         feed.configure(settings);
         assertThat(settings.faults()).isEmpty();
-        TestNode.await(onContext(() -> feed.start(
-                new FeedContext(test.node(), context, new StoringIntake(), instruments, RejectionListener.NONE))));
+        onContext(() -> feed.start(new FeedContext(
+                        test.node(), context, new StoringIntake(), instruments, RejectionListener.NONE)))
+                .await();
     }
 
     void stop() {
-        TestNode.await(onContext(() -> feed.stop()));
+        onContext(() -> feed.stop()).await();
     }
 
     /** Signals to the feed that there is room. */

@@ -1,6 +1,5 @@
 package dev.bourse.data.feed;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.CountedFile;
@@ -39,7 +38,7 @@ class FileFeedIT {
             Eventually.equal(ROWS, () -> run.ticks().size());
             FeedPosition end = position(run, partitions.get(2));
 
-            await(run.onContext(() -> run.feed().release(partitions.get(1))));
+            run.onContext(() -> run.feed().release(partitions.get(1))).await();
 
             assertThat(end.mark("time")).isPositive();
             assertThat(position(run, partitions.get(2))).isEqualTo(end);
@@ -54,10 +53,11 @@ class FileFeedIT {
             FeedRun run = new FeedRun(node);
             List<Integer> partitions = start(node, run);
 
-            await(run.onContext(() -> run.feed()
-                    .acquire(partitions.get(0), Optional.empty())
-                    .compose(acquired -> run.feed().release(partitions.get(0)))
-                    .compose(released -> run.feed().acquire(partitions.get(1), Optional.empty()))));
+            run.onContext(() -> run.feed()
+                            .acquire(partitions.get(0), Optional.empty())
+                            .compose(acquired -> run.feed().release(partitions.get(0)))
+                            .compose(released -> run.feed().acquire(partitions.get(1), Optional.empty())))
+                    .await();
 
             Eventually.equal(ROWS / SYMBOLS, () -> run.ticks().size());
             assertThat(run.ticks()).allMatch(tick -> tick.startsWith("S1 "));
@@ -71,7 +71,10 @@ class FileFeedIT {
         for (int symbol = 0; symbol < SYMBOLS; symbol++) {
             partitions.add(node.node()
                     .partitions()
-                    .of(await(node.node().instruments().add(new InstrumentDraft("S" + symbol, 2, 0, 1, 1, 0)))
+                    .of(node.node()
+                            .instruments()
+                            .add(new InstrumentDraft("S" + symbol, 2, 0, 1, 1, 0))
+                            .await()
                             .id()));
         }
         run.start(
@@ -82,10 +85,11 @@ class FileFeedIT {
     }
 
     private static void acquire(FeedRun run, int partition) {
-        await(run.onContext(() -> run.feed().acquire(partition, Optional.empty())));
+        run.onContext(() -> run.feed().acquire(partition, Optional.empty())).await();
     }
 
     private static FeedPosition position(FeedRun run, int partition) {
-        return await(run.onContext(() -> Future.succeededFuture(run.feed().position(partition))));
+        return run.onContext(() -> Future.succeededFuture(run.feed().position(partition)))
+                .await();
     }
 }

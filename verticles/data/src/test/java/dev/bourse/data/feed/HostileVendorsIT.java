@@ -31,7 +31,7 @@ final class HostileVendorsIT {
 
     @BeforeAll
     static void start() {
-        TestNode.await(test.node().instruments().add(new InstrumentDraft("ABC", 2, 0, 1, 1, 0)));
+        test.node().instruments().add(new InstrumentDraft("ABC", 2, 0, 1, 1, 0)).await();
     }
 
     @AfterAll

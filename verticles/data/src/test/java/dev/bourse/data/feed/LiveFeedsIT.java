@@ -43,7 +43,7 @@ final class LiveFeedsIT {
 
     @BeforeAll
     static void start() {
-        TestNode.await(test.node().instruments().add(new InstrumentDraft("ABC", 2, 0, 1, 1, 0)));
+        test.node().instruments().add(new InstrumentDraft("ABC", 2, 0, 1, 1, 0)).await();
     }
 
     @AfterAll
@@ -242,11 +242,12 @@ final class LiveFeedsIT {
     @Test
     void pollingSkipsUnchangedContentAndContinuesAfterFailures() {
         AtomicInteger calls = new AtomicInteger();
-        HttpServer vendor = TestNode.await(test.node()
+        HttpServer vendor = test.node()
                 .vertx()
                 .createHttpServer()
                 .requestHandler(request -> serve(request, calls.incrementAndGet()))
-                .listen(0, "127.0.0.1"));
+                .listen(0, "127.0.0.1")
+                .await();
         run.start(
                 new PollFeed(),
                 Map.of(
@@ -260,7 +261,7 @@ final class LiveFeedsIT {
 
         Eventually.equal(true, () -> calls.get() > 6);
         assertThat(ticks).containsExactly("ABC 1000000 150 10", "ABC 1001000 160 10");
-        TestNode.await(vendor.close());
+        vendor.close().await();
     }
 
     private static void serve(HttpServerRequest request, int call) {

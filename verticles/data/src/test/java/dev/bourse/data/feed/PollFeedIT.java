@@ -28,7 +28,7 @@ final class PollFeedIT {
 
     @BeforeAll
     static void start() {
-        TestNode.await(test.node().instruments().add(new InstrumentDraft("ABC", 2, 0, 1, 1, 0)));
+        test.node().instruments().add(new InstrumentDraft("ABC", 2, 0, 1, 1, 0)).await();
     }
 
     @AfterAll
@@ -46,7 +46,7 @@ final class PollFeedIT {
      * content.
      */
     private void poll(Handler<HttpServerRequest> misbehaviour) {
-        HttpServer vendor = TestNode.await(test.node()
+        HttpServer vendor = test.node()
                 .vertx()
                 .createHttpServer()
                 .requestHandler(request -> {
@@ -60,7 +60,8 @@ final class PollFeedIT {
                         request.response().setStatusCode(304).end();
                     }
                 })
-                .listen(0, "127.0.0.1"));
+                .listen(0, "127.0.0.1")
+                .await();
         run.start(
                 new PollFeed(),
                 Map.of(
@@ -73,7 +74,7 @@ final class PollFeedIT {
         Eventually.equal(true, () -> calls.get() >= 4);
         Eventually.equal(2, ended::get);
         assertThat(run.ticks()).containsExactly("ABC 1000000 150 10");
-        TestNode.await(vendor.close());
+        vendor.close().await();
     }
 
     /** The first request is still open when the partition comes back. */
@@ -82,7 +83,7 @@ final class PollFeedIT {
         AtomicInteger open = new AtomicInteger();
         AtomicInteger mostOpen = new AtomicInteger();
         Promise<HttpServerRequest> first = Promise.promise();
-        HttpServer vendor = TestNode.await(test.node()
+        HttpServer vendor = test.node()
                 .vertx()
                 .createHttpServer()
                 .requestHandler(request -> {
@@ -96,7 +97,8 @@ final class PollFeedIT {
                         request.response().setStatusCode(304).end();
                     });
                 })
-                .listen(0, "127.0.0.1"));
+                .listen(0, "127.0.0.1")
+                .await();
         run.start(
                 new PollFeed(),
                 Map.of(
@@ -105,15 +107,15 @@ final class PollFeedIT {
                         "data.poll.interval",
                         "10ms"),
                 false);
-        HttpServerRequest unanswered = TestNode.await(first.future());
-        TestNode.await(run.onContext(() ->
-                run.feed().release(0).compose(position -> run.feed().acquire(0, Optional.of(position)))));
+        HttpServerRequest unanswered = first.future().await();
+        run.onContext(() -> run.feed().release(0).compose(position -> run.feed().acquire(0, Optional.of(position))))
+                .await();
         Eventually.equal(true, () -> calls.get() >= 2);
         unanswered.response().setStatusCode(304).end();
         Eventually.equal(true, () -> calls.get() >= 12);
 
         assertThat(mostOpen).hasValue(1);
-        TestNode.await(vendor.close());
+        vendor.close().await();
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.json.schema.Validator;
+import io.vertx.junit5.VertxExtension;
 import io.vertx.openapi.contract.OpenAPIContract;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,13 +22,14 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the schemas of all bodies in the contract with the OpenAPI library, with valid and invalid bodies. */
+@ExtendWith(VertxExtension.class)
 class SchemaTest {
     private static final int BODIES = 1_500;
     private static final Object[] JUNK = {
@@ -55,15 +57,10 @@ class SchemaTest {
     private static OpenAPIContract library;
 
     @BeforeAll
-    static void read() throws Exception {
-        vertx = Vertx.vertx();
+    static void read(Vertx started) throws Exception {
+        vertx = started;
         contract = Contract.read(vertx, GatewayApi.GROUP).await(60, TimeUnit.SECONDS);
         library = OpenApiLibrary.read(vertx, GatewayApi.GROUP).await(60, TimeUnit.SECONDS);
-    }
-
-    @AfterAll
-    static void close() throws Exception {
-        vertx.close().await(60, TimeUnit.SECONDS);
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,13 +26,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** The audit log cannot be changed, and a changed or missing entry is found. */
+@ExtendWith(VertxExtension.class)
 class AuditLogIT {
     private static final Secret SECRET = Secret.of(new byte[32]);
     private static final long DAY = 86_400_000;
@@ -41,22 +43,19 @@ class AuditLogIT {
     Path folder;
 
     private final long now = Clock.SYSTEM.millis();
-    private final Vertx vertx = Vertx.vertx();
-    private final Context context = vertx.getOrCreateContext();
+    private Vertx vertx;
+    private Context context;
     private String url;
     private Database connections;
     private GatewayDatabase database;
 
     @BeforeEach
-    void open() {
+    void open(Vertx vertx) {
+        this.vertx = vertx;
+        context = vertx.getOrCreateContext();
         url = TestDatabase.of(folder);
         connections = Database.of(vertx, new DatabaseOptions(url, 2));
         database = new GatewayDatabase(connections, SECRET, "run", 100, Duration.ofDays(3_653), Clock.SYSTEM);
-    }
-
-    @AfterEach
-    void close() throws TimeoutException {
-        vertx.close().await(60, TimeUnit.SECONDS);
     }
 
     @Test

@@ -10,27 +10,30 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketClientOptions;
+import io.vertx.junit5.ProvidedBy;
+import io.vertx.junit5.VertxExtension;
+import io.vertx.junit5.VertxProvider;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class WebSocketTransportTest {
-    /** With one event loop, the client reads nothing while the server writes. */
-    private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
-
-    private final WebSocketClient client =
-            vertx.createWebSocketClient(new WebSocketClientOptions().setMaxFrameSize(1 << 17));
     private final List<String> sent = new CopyOnWriteArrayList<>();
     private final List<String> received = new CopyOnWriteArrayList<>();
 
-    @AfterEach
-    void stop() {
-        vertx.close().await();
+    /** With one event loop, the client reads nothing while the server writes. */
+    public static final class OneEventLoop implements VertxProvider {
+        @Override
+        public Vertx get() {
+            return Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+        }
     }
 
     @Test
-    void framesOfAllLengthsArriveWholeAndInOrderIfTheKernelTakesOnlyAPart() throws Exception {
+    void framesOfAllLengthsArriveWholeAndInOrderIfTheKernelTakesOnlyAPart(@ProvidedBy(OneEventLoop.class) Vertx vertx) {
+        WebSocketClient client = vertx.createWebSocketClient(new WebSocketClientOptions().setMaxFrameSize(1 << 17));
         HttpServer server = vertx.createHttpServer(new HttpServerOptions().setIdleTimeout(600))
                 .requestHandler(request -> request.toWebSocket()
                         .onSuccess(socket -> socket.handler(

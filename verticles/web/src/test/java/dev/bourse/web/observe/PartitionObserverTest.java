@@ -10,11 +10,11 @@ import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import io.vertx.core.Context;
-import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -22,25 +22,30 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What an observer of the newest state receives and counts. */
+@ExtendWith(VertxExtension.class)
 class PartitionObserverTest {
     private static final long TIMEOUT_SECONDS = 30;
     private static final long EPOCH = 7;
 
-    private final Vertx vertx = Vertx.vertx();
-    private final Context context = vertx.getOrCreateContext();
+    private Vertx vertx;
+    private Context context;
     private final PrometheusTelemetry telemetry = new PrometheusTelemetry();
     private final Counter gaps = telemetry.counter("batches.gaps", "", "stage", Stage.SIGNALS.word());
     private final Counter duplicates = telemetry.counter("batches.duplicate", "", "stage", Stage.SIGNALS.word());
     private final BlockingQueue<SignalBatch> live = new LinkedBlockingQueue<>();
     private final BlockingQueue<SignalBatch> latest = new LinkedBlockingQueue<>();
-    private final Observers<SignalBatch> owner = new Observers<>(
-            vertx.eventBus(), Stage.SIGNALS, 0, EPOCH, 999, () -> 0, telemetry.flow(), since -> batch(2_000));
+    private Observers<SignalBatch> owner;
     private volatile String address = "";
 
     @BeforeEach
-    void start() throws Exception {
+    void start(Vertx vertx) throws Exception {
+        this.vertx = vertx;
+        context = vertx.getOrCreateContext();
+        owner = new Observers<>(
+                vertx.eventBus(), Stage.SIGNALS, 0, EPOCH, 999, () -> 0, telemetry.flow(), since -> batch(2_000));
         BatchMessageCodec.register(vertx.eventBus());
         Promise<Void> started = Promise.promise();
         context.runOnContext(now -> {
@@ -50,13 +55,12 @@ class PartitionObserverTest {
                     .start()
                     .onComplete(started);
         });
-        await(started.future());
+        started.future().await();
         assertThat(next(latest)).isEqualTo(batch(999));
     }
 
     @AfterEach
     void close() {
-        await(vertx.close());
         telemetry.close();
     }
 
@@ -121,12 +125,5 @@ class PartitionObserverTest {
 
     private static SignalBatch batch(long sequence) {
         return new SignalBatch(new BatchHeader(0, EPOCH, sequence, 0, 0, 0), List.of());
-    }
-
-    private static void await(Future<?> future) {
-        future.toCompletionStage()
-                .toCompletableFuture()
-                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .join();
     }
 }

@@ -4,29 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.IndeterminateOperationStateException;
-import dev.bourse.platform.cluster.TestNode;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
+import io.vertx.junit5.VertxTestContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.assertj.core.api.Assertions;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Retries calls of the cluster that may run twice. */
+@ExtendWith(VertxExtension.class)
 class ClusterRetryTest {
-    private final Vertx vertx = Vertx.vertx();
     private final AtomicInteger calls = new AtomicInteger();
 
-    @AfterEach
-    void close() {
-        TestNode.await(vertx.close());
-    }
-
     @Test
-    void aCallWithAnUnknownResultIsRepeated() {
+    void aCallWithAnUnknownResultIsRepeated(Vertx vertx, VertxTestContext test) {
         Future<String> answer = ClusterRetry.call(
                 vertx,
                 vertx.getOrCreateContext(),
@@ -34,20 +29,25 @@ class ClusterRetryTest {
                         ? CompletableFuture.failedFuture(new IndeterminateOperationStateException("no backup"))
                         : CompletableFuture.completedFuture("done"));
 
-        assertThat(TestNode.await(answer)).isEqualTo("done");
-        assertThat(calls).hasValue(3);
+        answer.onComplete(test.succeeding(result -> test.verify(() -> {
+            assertThat(result).isEqualTo("done");
+            assertThat(calls).hasValue(3);
+            test.completeNow();
+        })));
     }
 
     @Test
-    void aCallThatThrowsFailsItsFuture() {
+    void aCallThatThrowsFailsItsFuture(Vertx vertx, VertxTestContext test) {
         Future<String> answer = ClusterRetry.call(vertx, vertx.getOrCreateContext(), () -> {
             calls.incrementAndGet();
             throw new HazelcastInstanceNotActiveException("ended");
         });
 
-        assertThat(Assertions.catchThrowable(() -> TestNode.await(answer)))
-                .isInstanceOf(HazelcastInstanceNotActiveException.class);
-        assertThat(calls).hasValue(1);
+        answer.onComplete(test.failing(failure -> test.verify(() -> {
+            assertThat(failure).isInstanceOf(HazelcastInstanceNotActiveException.class);
+            assertThat(calls).hasValue(1);
+            test.completeNow();
+        })));
     }
 
     @Test

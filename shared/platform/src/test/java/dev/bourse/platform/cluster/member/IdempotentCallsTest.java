@@ -1,26 +1,27 @@
 package dev.bourse.platform.cluster.member;
 
-import static dev.bourse.platform.cluster.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A call that waits for a dead member is repeated at once. */
+@ExtendWith(VertxExtension.class)
 class IdempotentCallsTest {
-    private final Vertx vertx = Vertx.vertx();
-    private final IdempotentCalls calls = new IdempotentCalls(vertx);
+    private IdempotentCalls calls;
     private final List<CompletableFuture<String>> attempts = new ArrayList<>();
 
-    @AfterEach
-    void close() {
-        await(vertx.close());
+    @BeforeEach
+    void start(Vertx vertx) {
+        calls = new IdempotentCalls(vertx);
     }
 
     private Future<String> call() {
@@ -36,12 +37,12 @@ class IdempotentCallsTest {
         Future<String> answer = call();
         calls.repeatUnanswered();
         attempts.get(1).complete("second");
-        assertThat(await(answer)).isEqualTo("second");
+        assertThat(answer.await()).isEqualTo("second");
 
         attempts.getFirst().complete("first");
         calls.repeatUnanswered();
 
-        assertThat(await(answer)).isEqualTo("second");
+        assertThat(answer.await()).isEqualTo("second");
         assertThat(attempts).hasSize(2);
     }
 
@@ -54,7 +55,7 @@ class IdempotentCallsTest {
         attempts.get(1).completeExceptionally(new IllegalStateException("second"));
         attempts.get(2).completeExceptionally(new IllegalStateException("third"));
 
-        assertThatThrownBy(() -> await(answer)).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> answer.await()).isInstanceOf(IllegalStateException.class);
         calls.repeatUnanswered();
         assertThat(attempts).hasSize(3);
     }

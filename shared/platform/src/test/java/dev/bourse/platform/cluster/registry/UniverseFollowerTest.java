@@ -4,25 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentChange;
-import dev.bourse.platform.cluster.TestNode;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Combines bursts of instrument changes. */
+@ExtendWith(VertxExtension.class)
 class UniverseFollowerTest {
     private static final Instrument A = new Instrument(3, "A", 2, 0, 1, 1, 0);
 
-    private final Vertx vertx = Vertx.vertx();
-    private final Context context = vertx.getOrCreateContext();
+    private Context context;
 
-    @AfterEach
-    void close() {
-        TestNode.await(vertx.close());
+    @BeforeEach
+    void start(Vertx vertx) {
+        context = vertx.getOrCreateContext();
     }
 
     /** Otherwise, the caller that added the instrument would wait forever. */
@@ -36,7 +37,7 @@ class UniverseFollowerTest {
             known.complete(follower.knows(List.of(A)));
         });
 
-        TestNode.await(TestNode.await(known.future()));
+        known.future().await().await();
         assertThat(follower.universe().instruments()).isEmpty();
     }
 }
