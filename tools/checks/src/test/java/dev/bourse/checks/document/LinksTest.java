@@ -70,7 +70,9 @@ class LinksTest {
             String anchor = link.group(2);
             if (!Files.exists(target)) {
                 dead.add(link.group(1));
-            } else if (!anchor.isEmpty() && isDocument(target) && !anchors(target).contains(anchor)) {
+            } else if (!anchor.isEmpty()
+                    && isDocument(target)
+                    && !anchors(target).contains(anchor)) {
                 dead.add(link.group(1) + "#" + anchor);
             }
         }
