@@ -84,7 +84,7 @@ final class CalendarCommands {
     }
 
     private void schedule(long number, long correlationId, long time, Phase phase, int date, boolean endsDay) {
-        int length = writer.market().scheduleTransition(correlationId, MARKET, time, phase, date, endsDay);
+        int length = writer.scheduleTransition(correlationId, MARKET, time, phase, date, endsDay);
         commands.put(number, Arrays.copyOf(buffer.byteArray(), length));
     }
 }

@@ -93,7 +93,7 @@ final class ExchangeCommands {
      * @return its length
      */
     int writeSnapshotRequest(long number) {
-        return writer.market().markSnapshot(correlation(number), number);
+        return writer.markSnapshot(correlation(number), number);
     }
 
     private long correlation(long number) {
@@ -102,16 +102,15 @@ final class ExchangeCommands {
 
     private int setUp(long correlationId, int step) {
         if (step < ASSET_STEPS) {
-            return writer.market().addAsset(correlationId, step + 1, 0, step == 0 ? "USD" : "S" + step);
+            return writer.addAsset(correlationId, step + 1, 0, step == 0 ? "USD" : "S" + step);
         }
         int instrumentStep = step - ASSET_STEPS;
         if (instrumentStep < INSTRUMENT_STEPS) {
             int instrument = instrumentStep / 2 + 1;
             return instrumentStep % 2 == 0
-                    ? writer.market()
-                            .addInstrument(
-                                    correlationId, instrument, instrument + 1, USD, 5, 10, 1, 1, "S" + instrument)
-                    : writer.market().changePhase(correlationId, instrument, Phase.CONTINUOUS);
+                    ? writer.addInstrument(
+                            correlationId, instrument, instrument + 1, USD, 5, 10, 1, 1, "S" + instrument)
+                    : writer.changePhase(correlationId, instrument, Phase.CONTINUOUS);
         }
         int accountStep = instrumentStep - INSTRUMENT_STEPS;
         int account = accountStep / ACCOUNT_STEPS + 1;

@@ -33,11 +33,11 @@ final class CoreOutputs implements FollowedOutputs {
     private long now = START;
 
     CoreOutputs() {
-        apply(writer.market().addAsset(1, 1, 2, "USD"));
-        apply(writer.market().addAsset(1, 2, 0, "ACME"));
-        apply(writer.market().addInstrument(1, 1, 2, 1, 0, 0, 1, 1, "ACME/USD"));
-        apply(writer.market().addInstrument(1, 2, 2, 1, 0, 0, 1, 1, "EMPTY"));
-        apply(writer.market().changePhase(1, 1, Phase.CONTINUOUS));
+        apply(writer.addAsset(1, 1, 2, "USD"));
+        apply(writer.addAsset(1, 2, 0, "ACME"));
+        apply(writer.addInstrument(1, 1, 2, 1, 0, 0, 1, 1, "ACME/USD"));
+        apply(writer.addInstrument(1, 2, 2, 1, 0, 0, 1, 1, "EMPTY"));
+        apply(writer.changePhase(1, 1, Phase.CONTINUOUS));
         for (int account = 1; account <= 2; account++) {
             apply(writer.openAccount(1, account));
             apply(writer.changeKyc(1, account, Kyc.VERIFIED));
@@ -64,7 +64,7 @@ final class CoreOutputs implements FollowedOutputs {
     }
 
     synchronized void phase(int instrument, Phase phase) {
-        apply(writer.market().changePhase(1, instrument, phase));
+        apply(writer.changePhase(1, instrument, phase));
     }
 
     /** The next read fails with this exception. */

@@ -44,10 +44,10 @@ final class ExampleMarket {
     }
 
     private void open() {
-        apply(writer.market().addAsset(0, USD, 2, "USD"));
-        apply(writer.market().addAsset(0, ACME, 0, "ACME"));
-        apply(writer.market().addInstrument(0, STOCK, ACME, USD, 0, 10, 1, 1, "ACME"));
-        apply(writer.market().changePhase(0, STOCK, Phase.CONTINUOUS));
+        apply(writer.addAsset(0, USD, 2, "USD"));
+        apply(writer.addAsset(0, ACME, 0, "ACME"));
+        apply(writer.addInstrument(0, STOCK, ACME, USD, 0, 10, 1, 1, "ACME"));
+        apply(writer.changePhase(0, STOCK, Phase.CONTINUOUS));
         for (int account = 1; account <= 4; account++) {
             apply(writer.openAccount(0, account));
             apply(writer.changeKyc(0, account, Kyc.VERIFIED));
@@ -95,19 +95,18 @@ final class ExampleMarket {
         int south = north + 3;
         int cleo = north + 4;
         now = micros("2026-01-07T14:40:00Z");
-        apply(writer.firms().setFirm(0, "North", 2));
-        apply(writer.firms().openAccount(0, north, "Desk", true));
-        apply(writer.firms().openAccount(0, north, "Ada", false));
-        apply(writer.firms().setFirm(0, "South", 1));
-        apply(writer.firms().openAccount(0, south, "Cleo", false));
+        apply(writer.setFirm(0, "North", 2));
+        apply(writer.openFirmAccount(0, north, "Desk", true));
+        apply(writer.openFirmAccount(0, north, "Ada", false));
+        apply(writer.setFirm(0, "South", 1));
+        apply(writer.openFirmAccount(0, south, "Cleo", false));
         List.of(desk, ada, cleo).forEach(account -> apply(writer.deposit(0, account, USD, 500_000, "cash")));
         order(4, Side.SELL, 10, 100_00);
         order(4, Side.SELL, 20, 101_00);
         order(desk, Side.BUY, 30, 101_00);
-        apply(writer.firms().allocate(0, desk, "ada", STOCK, Side.BUY, 20, ada));
-        apply(writer.firms().allocate(0, desk, "cleo", STOCK, Side.BUY, 10, south));
-        apply(writer.firms()
-                .endGiveUp(0, new TransferKey(desk, exchange.size(), "cleo"), AllocationState.BOOKED, cleo));
+        apply(writer.allocate(0, desk, "ada", STOCK, Side.BUY, 20, ada));
+        apply(writer.allocate(0, desk, "cleo", STOCK, Side.BUY, 10, south));
+        apply(writer.endGiveUp(0, new TransferKey(desk, exchange.size(), "cleo"), AllocationState.BOOKED, cleo));
         order(4, Side.BUY, 10, 102_00);
         order(ada, Side.SELL, 10, 102_00);
     }

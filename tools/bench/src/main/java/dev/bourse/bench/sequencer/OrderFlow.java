@@ -65,16 +65,15 @@ final class OrderFlow {
     int nextOfSetUp(long correlationId) {
         long step = setUpStep++;
         if (step <= instruments) {
-            return writer.market().addAsset(correlationId, (int) step + 1, 0, step == 0 ? "USD" : "S" + step);
+            return writer.addAsset(correlationId, (int) step + 1, 0, step == 0 ? "USD" : "S" + step);
         }
         step -= instruments + 1;
         if (step < 2L * instruments) {
             int instrument = (int) (step / 2) + 1;
             return step % 2 == 0
-                    ? writer.market()
-                            .addInstrument(
-                                    correlationId, instrument, instrument + 1, USD, 5, 10, 1, 1, "S" + instrument)
-                    : writer.market().changePhase(correlationId, instrument, Phase.CONTINUOUS);
+                    ? writer.addInstrument(
+                            correlationId, instrument, instrument + 1, USD, 5, 10, 1, 1, "S" + instrument)
+                    : writer.changePhase(correlationId, instrument, Phase.CONTINUOUS);
         }
         step -= 2L * instruments;
         int perAccount = 3 + instruments;

@@ -41,11 +41,11 @@ public final class RecordedSession {
         }
         UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
         CommandWriter writer = new CommandWriter(buffer);
-        apply(buffer, writer.market().changePhase(1, 1, Phase.CLOSING_AUCTION));
+        apply(buffer, writer.changePhase(1, 1, Phase.CLOSING_AUCTION));
         for (int left = orders / 4; left > 0; left--) {
             next();
         }
-        apply(buffer, writer.market().changePhase(1, 1, Phase.CLOSED));
+        apply(buffer, writer.changePhase(1, 1, Phase.CLOSED));
     }
 
     /** All outputs. The first one has the number 1. */

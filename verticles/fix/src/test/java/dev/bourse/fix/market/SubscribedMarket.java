@@ -36,8 +36,8 @@ final class SubscribedMarket implements MarketSubscriber {
     private long clientOrderId;
 
     SubscribedMarket() {
-        apply(writer.market().addAsset(1, 1, 2, "USD"));
-        apply(writer.market().addAsset(1, 2, 0, "ACME"));
+        apply(writer.addAsset(1, 1, 2, "USD"));
+        apply(writer.addAsset(1, 2, 0, "ACME"));
         for (int id = 1; id <= 2; id++) {
             list(id);
             phase(id, Phase.CONTINUOUS);
@@ -49,15 +49,15 @@ final class SubscribedMarket implements MarketSubscriber {
     }
 
     void list(int instrument) {
-        apply(writer.market().addInstrument(1, instrument, 2, 1, 0, 0, 1, 1, "S" + instrument));
+        apply(writer.addInstrument(1, instrument, 2, 1, 0, 0, 1, 1, "S" + instrument));
     }
 
     void phase(int instrument, Phase phase) {
-        apply(writer.market().changePhase(1, instrument, phase));
+        apply(writer.changePhase(1, instrument, phase));
     }
 
     void endDay() {
-        apply(writer.market().endDay(1));
+        apply(writer.endDay(1));
     }
 
     void place(Side side, long quantity, long price) {

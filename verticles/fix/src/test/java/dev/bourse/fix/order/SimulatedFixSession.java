@@ -54,10 +54,10 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
     private long sequence;
 
     SimulatedFixSession() {
-        operate(writer.market().addAsset(0, 1, 2, "USD"));
-        operate(writer.market().addAsset(0, 2, 0, "ACME"));
-        operate(writer.market().addInstrument(0, 1, 2, 1, 0, 10, 1, 1, "ACME"));
-        operate(writer.market().changePhase(0, 1, Phase.CONTINUOUS));
+        operate(writer.addAsset(0, 1, 2, "USD"));
+        operate(writer.addAsset(0, 2, 0, "ACME"));
+        operate(writer.addInstrument(0, 1, 2, 1, 0, 10, 1, 1, "ACME"));
+        operate(writer.changePhase(0, 1, Phase.CONTINUOUS));
         for (int account = 1; account <= 2; account++) {
             operate(writer.openAccount(0, account));
             operate(writer.changeKyc(0, account, Kyc.VERIFIED));
@@ -171,7 +171,7 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
     }
 
     void endDay() {
-        operate(writer.market().endDay(0));
+        operate(writer.endDay(0));
     }
 
     void passSeconds(int seconds) {

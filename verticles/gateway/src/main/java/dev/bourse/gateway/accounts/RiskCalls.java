@@ -1,6 +1,6 @@
 package dev.bourse.gateway.accounts;
 
-import dev.bourse.exchange.message.MarketCommandWriter;
+import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.call.AccountAccess;
@@ -165,7 +165,7 @@ public final class RiskCalls {
         boolean hasReference = body.all().containsKey("referencePrice");
         long reference = hasReference
                 ? instrument.tick().count("referencePrice", body.value("referencePrice"))
-                : MarketCommandWriter.KEEP;
+                : CommandWriter.KEEP;
         if (hasReference && reference == 0) {
             throw body.invalid("referencePrice", "a price above 0");
         }

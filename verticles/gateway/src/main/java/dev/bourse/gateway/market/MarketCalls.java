@@ -1,6 +1,6 @@
 package dev.bourse.gateway.market;
 
-import static dev.bourse.exchange.message.MarketCommandWriter.KEEP_INT;
+import static dev.bourse.exchange.message.CommandWriter.KEEP_INT;
 
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;

@@ -85,23 +85,23 @@ public final class Commands {
 
     /** Creates or changes a firm. */
     public byte[] setFirm(String name, int maxAccounts) {
-        return copy(writer.firms().setFirm(++correlationId, name, maxAccounts));
+        return copy(writer.setFirm(++correlationId, name, maxAccounts));
     }
 
     /** Opens an account of a firm. */
     public byte[] openInFirm(int firm, String name, boolean block) {
-        return copy(writer.firms().openAccount(++correlationId, firm, name, block));
+        return copy(writer.openFirmAccount(++correlationId, firm, name, block));
     }
 
     /** Passes trades of a block account on to an account or to another firm. */
     public byte[] allocate(int account, String reference, int instrument, Side side, long lots, int receiver) {
-        return copy(writer.firms().allocate(++correlationId, account, reference, instrument, side, lots, receiver));
+        return copy(writer.allocate(++correlationId, account, reference, instrument, side, lots, receiver));
     }
 
     /** Books, refuses or cancels a give-up. */
     public byte[] endGiveUp(Allocation giveUp, AllocationState state, int receiver) {
         TransferKey key = new TransferKey(giveUp.account(), giveUp.id(), giveUp.reference());
-        return copy(writer.firms().endGiveUp(++correlationId, key, state, receiver));
+        return copy(writer.endGiveUp(++correlationId, key, state, receiver));
     }
 
     /** Sets an account's verification state. */
@@ -121,22 +121,22 @@ public final class Commands {
 
     /** Requests a deposit, which is added when it is paid. */
     public byte[] announceDeposit(int account, int asset, long units, String reference) {
-        return copy(writer.transfers().announceDeposit(++correlationId, account, asset, units, reference));
+        return copy(writer.announceDeposit(++correlationId, account, asset, units, reference));
     }
 
     /** Sets the state of a transfer. */
     public byte[] changeTransfer(TransferKey transfer, TransferState state, String reason) {
-        return copy(writer.transfers().changeTransfer(++correlationId, transfer, state, reason));
+        return copy(writer.changeTransfer(++correlationId, transfer, state, reason));
     }
 
     /** Corrects a transfer with another one. */
     public byte[] correctTransfer(TransferKey transfer, TransferType type, long units, String reference) {
-        return copy(writer.transfers().correctTransfer(++correlationId, transfer, type, units, reference));
+        return copy(writer.correctTransfer(++correlationId, transfer, type, units, reference));
     }
 
     /** Sets the amount up to which transfers of an asset are approved at once. */
     public byte[] setApprovalLimit(int asset, long units) {
-        return copy(writer.transfers().setApprovalLimit(++correlationId, asset, units));
+        return copy(writer.setApprovalLimit(++correlationId, asset, units));
     }
 
     /** Requests a withdrawal. */
@@ -146,32 +146,31 @@ public final class Commands {
 
     /** Adds an asset. */
     public byte[] addAsset(int asset, int decimals, String symbol) {
-        return copy(writer.market().addAsset(++correlationId, asset, decimals, symbol));
+        return copy(writer.addAsset(++correlationId, asset, decimals, symbol));
     }
 
     /** Adds an instrument. */
     public byte[] addInstrument(int instrument, NewInstrument terms) {
-        return copy(writer.market()
-                .addInstrument(
-                        ++correlationId,
-                        instrument,
-                        terms.base().id(),
-                        terms.quote().id(),
-                        terms.makerFeeBps(),
-                        terms.takerFeeBps(),
-                        terms.lotBaseUnits(),
-                        terms.tickQuoteUnits(),
-                        terms.symbol()));
+        return copy(writer.addInstrument(
+                ++correlationId,
+                instrument,
+                terms.base().id(),
+                terms.quote().id(),
+                terms.makerFeeBps(),
+                terms.takerFeeBps(),
+                terms.lotBaseUnits(),
+                terms.tickQuoteUnits(),
+                terms.symbol()));
     }
 
     /** Sets the matching policy of an instrument. */
     public byte[] setMatchingPolicy(int instrument, MatchingPolicy policy) {
-        return copy(writer.market().setMatchingPolicy(++correlationId, instrument, policy));
+        return copy(writer.setMatchingPolicy(++correlationId, instrument, policy));
     }
 
     /** Moves an instrument to a phase. */
     public byte[] changePhase(int instrument, Phase phase) {
-        return copy(writer.market().changePhase(++correlationId, instrument, phase));
+        return copy(writer.changePhase(++correlationId, instrument, phase));
     }
 
     /**
@@ -181,7 +180,7 @@ public final class Commands {
      * @param byMicros microseconds by which the market closes later
      */
     public byte[] overrideDay(DayOverride action, int date, long byMicros, String reason) {
-        return copy(writer.market().overrideDay(++correlationId, 0, action, date, byMicros, reason));
+        return copy(writer.overrideDay(++correlationId, 0, action, date, byMicros, reason));
     }
 
     /** Closes an account permanently. */
@@ -204,49 +203,48 @@ public final class Commands {
 
     /** Sets the limits of an instrument, with values of {@link PartialUpdate}. */
     public byte[] setLimits(int instrument, long orderQuantity, long orderValue, long position, long dayVolume) {
-        return copy(writer.market()
-                .setInstrumentLimits(++correlationId, instrument, orderQuantity, orderValue, position, dayVolume));
+        return copy(writer.setInstrumentLimits(
+                ++correlationId, instrument, orderQuantity, orderValue, position, dayVolume));
     }
 
     /** Sets the fees of an instrument. */
     public byte[] setFees(int instrument, int makerBps, int takerBps) {
-        return copy(writer.market().setFees(++correlationId, instrument, makerBps, takerBps));
+        return copy(writer.setFees(++correlationId, instrument, makerBps, takerBps));
     }
 
     /** Sets the price band and the collar of an instrument. */
     public byte[] setPriceBand(int instrument, int bandBps, int collarBps, long referencePrice) {
-        return copy(writer.market().setPriceBands(++correlationId, instrument, bandBps, collarBps, referencePrice));
+        return copy(writer.setPriceBands(++correlationId, instrument, bandBps, collarBps, referencePrice));
     }
 
     /** Cancels all orders in an instrument. */
     public byte[] cancelInstrument(int instrument) {
-        return copy(writer.market().cancelAllOfInstrument(++correlationId, instrument));
+        return copy(writer.cancelAllOfInstrument(++correlationId, instrument));
     }
 
     /** Sets the capacities of the exchange. A value of 0 stays as it is. */
     public byte[] setCapacities(int orders, int ordersPerSide, int ordersPerAccount, int accounts, int holdings) {
-        return copy(writer.market()
-                .setCapacities(++correlationId, orders, ordersPerSide, ordersPerAccount, accounts, holdings));
+        return copy(writer.setCapacities(++correlationId, orders, ordersPerSide, ordersPerAccount, accounts, holdings));
     }
 
     /** Halts the whole market, or resumes it. */
     public byte[] haltMarket(boolean halted) {
-        return copy(writer.market().setMarketHalt(++correlationId, halted ? Flag.YES : Flag.NO));
+        return copy(writer.setMarketHalt(++correlationId, halted ? Flag.YES : Flag.NO));
     }
 
     /** Delists an instrument permanently. */
     public byte[] delist(int instrument) {
-        return copy(writer.market().delistInstrument(++correlationId, instrument));
+        return copy(writer.delistInstrument(++correlationId, instrument));
     }
 
     /** Makes the core hash the book of an instrument. */
     public byte[] hashBook(int instrument) {
-        return copy(writer.market().hashBook(++correlationId, instrument));
+        return copy(writer.hashBook(++correlationId, instrument));
     }
 
     /** Changes nothing. The answer has the number of the last output. */
     public byte[] tick() {
-        return copy(writer.market().tick(++correlationId));
+        return copy(writer.tick(++correlationId));
     }
 
     /** Converts 0, which means that a field is absent, to the null value of SBE. */

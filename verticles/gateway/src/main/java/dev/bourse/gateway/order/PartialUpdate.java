@@ -1,6 +1,6 @@
 package dev.bourse.gateway.order;
 
-import dev.bourse.exchange.message.MarketCommandWriter;
+import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.gateway.model.Step;
 
 /**
@@ -16,7 +16,7 @@ public final class PartialUpdate {
     /** A limit as a number of steps. */
     public static long limit(Fields fields, String name, Step step) {
         if (!fields.all().containsKey(name)) {
-            return MarketCommandWriter.KEEP;
+            return CommandWriter.KEEP;
         }
         if (!fields.has(name)) {
             return NO_LIMIT;
@@ -27,7 +27,7 @@ public final class PartialUpdate {
     /** A limit that is a whole number. */
     public static long limit(Fields fields, String name, long max) {
         if (!fields.all().containsKey(name)) {
-            return MarketCommandWriter.KEEP;
+            return CommandWriter.KEEP;
         }
         long number = fields.has(name) ? fields.whole(name, 0, max) : NO_LIMIT;
         return fields.has(name) && number == 0 ? NOTHING : number;
@@ -36,17 +36,17 @@ public final class PartialUpdate {
     /** A distance in basis points, at least 1. {@code null} removes it. */
     public static int distance(Fields fields, String name, int max) {
         if (!fields.all().containsKey(name)) {
-            return MarketCommandWriter.KEEP_INT;
+            return CommandWriter.KEEP_INT;
         }
         return fields.has(name) ? (int) fields.whole(name, 1, max) : (int) NO_LIMIT;
     }
 
     /** Basis points that cannot be removed. */
     public static int bps(Fields fields, String name, int max) {
-        return fields.all().containsKey(name) ? (int) fields.whole(name, 0, max) : MarketCommandWriter.KEEP_INT;
+        return fields.all().containsKey(name) ? (int) fields.whole(name, 0, max) : CommandWriter.KEEP_INT;
     }
 
     static int toInt(long limit) {
-        return limit == MarketCommandWriter.KEEP ? MarketCommandWriter.KEEP_INT : (int) limit;
+        return limit == CommandWriter.KEEP ? CommandWriter.KEEP_INT : (int) limit;
     }
 }

@@ -40,7 +40,7 @@ class MarketPlanTest {
     private void override(DayOverride action, String date, long by) {
         int day = date.isEmpty() ? 0 : Math.toIntExact(LocalDate.parse(date).toEpochDay());
         long before = core.outputNumber();
-        apply(buffer, writer.market().overrideDay(1, 0, action, day, by, "a test"));
+        apply(buffer, writer.overrideDay(1, 0, action, day, by, "a test"));
         assertThat(core.outputNumber()).isGreaterThan(before + 1);
         assertPlanned();
     }

@@ -69,7 +69,7 @@ class ReadModelTest {
         ReadModelTest exchange = new ReadModelTest();
         exchange.open();
         exchange.trade(new Random(seed), 400);
-        exchange.send(exchange.writer.market().endDay(1));
+        exchange.send(exchange.writer.endDay(1));
 
         ReadModel model = exchange.model(WIDE);
         ListedInstrument acme = model.listed("ACME");
@@ -137,10 +137,10 @@ class ReadModelTest {
     }
 
     private void open() {
-        send(writer.market().addAsset(1, USD, 2, "USD"));
-        send(writer.market().addAsset(2, ACME, 0, "ACME"));
-        send(writer.market().addInstrument(3, 7, ACME, USD, 10, 20, 1, 1, "ACME"));
-        send(writer.market().changePhase(4, 7, Phase.CONTINUOUS));
+        send(writer.addAsset(1, USD, 2, "USD"));
+        send(writer.addAsset(2, ACME, 0, "ACME"));
+        send(writer.addInstrument(3, 7, ACME, USD, 10, 20, 1, 1, "ACME"));
+        send(writer.changePhase(4, 7, Phase.CONTINUOUS));
         for (int account = 1; account <= ACCOUNTS; account++) {
             send(writer.openAccount(5, account));
             send(writer.changeKyc(6, account, Kyc.VERIFIED));
@@ -161,11 +161,7 @@ class ReadModelTest {
                             .quantity(1 + random.nextInt(30));
                     send(CommandWriter.REPLACE);
                 }
-                case 2 ->
-                    send(
-                            random.nextInt(10) == 0
-                                    ? writer.cancelAllOfAccount(9, account)
-                                    : writer.market().tick(9));
+                case 2 -> send(random.nextInt(10) == 0 ? writer.cancelAllOfAccount(9, account) : writer.tick(9));
                 default -> place(random, account);
             }
         }

@@ -62,20 +62,20 @@ final class TradedExchange {
     }
 
     private void open() {
-        send(writer.market().addAsset(1, 1, 2, "USD"));
+        send(writer.addAsset(1, 1, 2, "USD"));
         for (int i = 1; i < ASSETS; i++) {
-            send(writer.market().addAsset(2, i + 1, i, "S" + i));
-            send(writer.market().addInstrument(3, 6 + i, i + 1, 1, 10, 20, 1, 1, "S" + i + "/USD"));
-            send(writer.market().changePhase(4, 6 + i, Phase.CONTINUOUS));
+            send(writer.addAsset(2, i + 1, i, "S" + i));
+            send(writer.addInstrument(3, 6 + i, i + 1, 1, 10, 20, 1, 1, "S" + i + "/USD"));
+            send(writer.changePhase(4, 6 + i, Phase.CONTINUOUS));
         }
         for (int account = 1; account <= ACCOUNTS; account++) {
             send(writer.openAccount(5, account));
             send(writer.changeKyc(6, account, account == ACCOUNTS ? Kyc.PENDING : Kyc.VERIFIED));
         }
         for (int firm : new int[] {FIRM, FIRM + 3}) {
-            send(writer.firms().setFirm(5, "firm " + firm, 2));
-            send(writer.firms().openAccount(5, firm, "block", true));
-            send(writer.firms().openAccount(5, firm, "customer", false));
+            send(writer.setFirm(5, "firm " + firm, 2));
+            send(writer.openFirmAccount(5, firm, "block", true));
+            send(writer.openFirmAccount(5, firm, "customer", false));
         }
         for (int account : TRADERS) {
             for (int asset = 1; asset <= ASSETS; asset++) {
@@ -101,25 +101,16 @@ final class TradedExchange {
                     send(CommandWriter.REPLACE);
                 }
                 case 4 -> send(writer.deposit(9, account, 1 + random.nextInt(ASSETS), 500, references++));
-                case 5 ->
-                    send(
-                            random.nextInt(9) == 0
-                                    ? writer.cancelAllOfAccount(9, account)
-                                    : writer.market().tick(9));
-                case 6 ->
-                    send(
-                            random.nextInt(9) == 0
-                                    ? writer.market().endDay(9)
-                                    : writer.market().tick(9));
+                case 5 -> send(random.nextInt(9) == 0 ? writer.cancelAllOfAccount(9, account) : writer.tick(9));
+                case 6 -> send(random.nextInt(9) == 0 ? writer.endDay(9) : writer.tick(9));
                 case 7 -> {
                     transfer = new TransferKey(account, core.outputNumber() + 1, String.valueOf(references));
                     send(writer.withdraw(9, account, 1 + random.nextInt(ASSETS), 700, references++));
                 }
                 case 8 ->
-                    send(writer.transfers()
-                            .changeTransfer(
-                                    9, transfer, TransferState.get((short) (1 + random.nextInt(3))), "by chance"));
-                case 9 -> send(writer.transfers().setApprovalLimit(9, 1, random.nextInt(1_000)));
+                    send(writer.changeTransfer(
+                            9, transfer, TransferState.get((short) (1 + random.nextInt(3))), "by chance"));
+                case 9 -> send(writer.setApprovalLimit(9, 1, random.nextInt(1_000)));
                 case 10 -> allocate();
                 default -> place(account);
             }
@@ -130,10 +121,10 @@ final class TradedExchange {
         if (random.nextBoolean()) {
             giveUp = new TransferKey(FIRM + 1, core.outputNumber() + 1, String.valueOf(references++));
             Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
-            send(writer.firms().allocate(9, FIRM + 1, giveUp.reference(), 7, side, 3, FIRM + 2 + random.nextInt(2)));
+            send(writer.allocate(9, FIRM + 1, giveUp.reference(), 7, side, 3, FIRM + 2 + random.nextInt(2)));
         } else {
             AllocationState state = AllocationState.get((short) (1 + random.nextInt(2)));
-            send(writer.firms().endGiveUp(9, giveUp, state, FIRM + 4 + random.nextInt(2)));
+            send(writer.endGiveUp(9, giveUp, state, FIRM + 4 + random.nextInt(2)));
         }
     }
 

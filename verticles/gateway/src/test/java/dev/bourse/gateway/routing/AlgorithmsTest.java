@@ -166,13 +166,13 @@ class AlgorithmsTest {
 
     @Test
     void anOrderWaitsDuringAHaltPausesAtARiskLimitAndExpiresAtItsEnd() {
-        market.send(market.writer.market().changePhase(1, 1, Phase.HALTED));
+        market.send(market.writer.changePhase(1, 1, Phase.HALTED));
         market.send(market.writer.setAccountLimits(1, AlgorithmMarket.TRADER, 0, 0, 5, 0, 0, 0));
         market.start(TWAP);
         market.run(10, 0);
         assertThat(market.status()).isEqualTo("running no-liquidity");
 
-        market.send(market.writer.market().changePhase(1, 1, Phase.CONTINUOUS));
+        market.send(market.writer.changePhase(1, 1, Phase.CONTINUOUS));
         market.run(10, 0);
         assertThat(market.status()).startsWith("paused ");
 

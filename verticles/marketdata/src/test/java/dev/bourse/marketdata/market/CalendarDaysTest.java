@@ -65,9 +65,9 @@ class CalendarDaysTest {
     }
 
     private void open() {
-        apply(writer.market().addAsset(1, 1, 2, "USD"));
-        apply(writer.market().addAsset(1, 2, 0, "ACME"));
-        apply(writer.market().addInstrument(1, 1, 2, 1, 0, 0, 1, 1, "ACME"));
+        apply(writer.addAsset(1, 1, 2, "USD"));
+        apply(writer.addAsset(1, 2, 0, "ACME"));
+        apply(writer.addInstrument(1, 1, 2, 1, 0, 0, 1, 1, "ACME"));
         for (int account = 1; account <= 2; account++) {
             apply(writer.openAccount(1, account));
             apply(writer.changeKyc(1, account, Kyc.VERIFIED));
@@ -87,7 +87,7 @@ class CalendarDaysTest {
 
     private void at(String time) {
         now = micros(time);
-        apply(writer.market().tick(1));
+        apply(writer.tick(1));
     }
 
     private void place(int account, Side side, long price, long quantity) {

@@ -59,22 +59,22 @@ public final class RandomMarket {
 
     /** Makes the core hash the book of an instrument. */
     public void hash(int instrument, OutputConsumer outputs) {
-        core.apply(buffer, 0, writer.market().hashBook(++correlationId, instrument), now, outputs);
+        core.apply(buffer, 0, writer.hashBook(++correlationId, instrument), now, outputs);
     }
 
     private int setUp(int at) {
         int step = at;
         if (step <= INSTRUMENTS) {
-            return writer.market().addAsset(correlationId, step + 1, step == 0 ? 2 : 0, step == 0 ? "USD" : "S" + step);
+            return writer.addAsset(correlationId, step + 1, step == 0 ? 2 : 0, step == 0 ? "USD" : "S" + step);
         }
         step -= INSTRUMENTS + 1;
         if (step < INSTRUMENTS) {
             int i = step + 1;
-            return writer.market().addInstrument(correlationId, i, i + 1, 1, 0, 0, 1, 1, "S" + i);
+            return writer.addInstrument(correlationId, i, i + 1, 1, 0, 0, 1, 1, "S" + i);
         }
         step -= INSTRUMENTS;
         if (step < INSTRUMENTS) {
-            return writer.market().changePhase(correlationId, step + 1, Phase.CONTINUOUS);
+            return writer.changePhase(correlationId, step + 1, Phase.CONTINUOUS);
         }
         step -= INSTRUMENTS;
         if (step >= ACCOUNTS * (INSTRUMENTS + 3)) {
@@ -108,18 +108,15 @@ public final class RandomMarket {
         }
         return switch (random.nextInt(14)) {
             case 0 -> writer.cancelAllOfAccount(correlationId, account, 1 + random.nextInt(INSTRUMENTS));
-            case 1 -> writer.market().cancelAllOfInstrument(correlationId, instrument);
-            case 2 -> writer.market().endDay(correlationId);
-            case 3, 4, 5 ->
-                writer.market().changePhase(correlationId, instrument, Phase.get((short) random.nextInt(6)));
-            case 6, 7, 8, 9 -> writer.market().changePhase(correlationId, instrument, Phase.CONTINUOUS);
+            case 1 -> writer.cancelAllOfInstrument(correlationId, instrument);
+            case 2 -> writer.endDay(correlationId);
+            case 3, 4, 5 -> writer.changePhase(correlationId, instrument, Phase.get((short) random.nextInt(6)));
+            case 6, 7, 8, 9 -> writer.changePhase(correlationId, instrument, Phase.CONTINUOUS);
             case 10 ->
-                writer.market()
-                        .setPriceBands(correlationId, instrument, random.nextInt(2) * 500, 0, 95 + random.nextInt(10));
+                writer.setPriceBands(correlationId, instrument, random.nextInt(2) * 500, 0, 95 + random.nextInt(10));
             case 11 ->
-                writer.market()
-                        .setMatchingPolicy(correlationId, instrument, MatchingPolicy.get((short) random.nextInt(3)));
-            default -> writer.market().tick(correlationId);
+                writer.setMatchingPolicy(correlationId, instrument, MatchingPolicy.get((short) random.nextInt(3)));
+            default -> writer.tick(correlationId);
         };
     }
 

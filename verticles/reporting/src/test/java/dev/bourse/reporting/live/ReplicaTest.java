@@ -175,11 +175,11 @@ class ReplicaTest {
         trade(10);
         UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
         CommandWriter writer = new CommandWriter(buffer);
-        core.apply(buffer, 0, writer.market().endDay(1), now, (from, offset, size) -> {});
+        core.apply(buffer, 0, writer.endDay(1), now, (from, offset, size) -> {});
         long known = replica.number();
 
         assertThatIllegalStateException()
-                .isThrownBy(() -> core.apply(buffer, 0, writer.market().endDay(1), now, replica::onOutput))
+                .isThrownBy(() -> core.apply(buffer, 0, writer.endDay(1), now, replica::onOutput))
                 .withMessage("output " + core.outputNumber() + " came after output " + known);
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.message.CommandWriter;
-import dev.bourse.exchange.message.TransferCommandWriter;
 import dev.bourse.exchange.message.TransferKey;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.TransferState;
@@ -28,14 +27,13 @@ class ReportedTransfersTest {
     private final ReportingModel model = new ReportingModel(StoredState.EMPTY);
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
     private final CommandWriter writer = new CommandWriter(buffer);
-    private final TransferCommandWriter transfers = writer.transfers();
 
     private void apply(int length) {
         core.apply(buffer, 0, length, core.commandNumber() + 1, model::onOutput);
     }
 
     private void open() {
-        apply(writer.market().addAsset(0, USD, 2, "USD"));
+        apply(writer.addAsset(0, USD, 2, "USD"));
         apply(writer.openAccount(0, 7));
         apply(writer.changeKyc(0, 7, Kyc.VERIFIED));
         apply(writer.deposit(0, 7, USD, 1_000, "first"));
@@ -63,12 +61,12 @@ class ReportedTransfersTest {
         long withdrawal = core.outputNumber() + 1;
         apply(writer.withdraw(0, 7, USD, 300, "rent"));
         TransferKey rent = new TransferKey(7, withdrawal, "rent");
-        apply(transfers.changeTransfer(0, rent, TransferState.APPROVED, ""));
-        apply(transfers.changeTransfer(0, rent, TransferState.PAID, ""));
+        apply(writer.changeTransfer(0, rent, TransferState.APPROVED, ""));
+        apply(writer.changeTransfer(0, rent, TransferState.PAID, ""));
         long refused = core.outputNumber() + 1;
         apply(writer.withdraw(0, 7, USD, 50, "gift"));
-        apply(transfers.changeTransfer(0, new TransferKey(7, refused, "gift"), TransferState.REFUSED, "no"));
-        apply(transfers.correctTransfer(0, rent, TransferType.DEPOSIT, 20, "too much"));
+        apply(writer.changeTransfer(0, new TransferKey(7, refused, "gift"), TransferState.REFUSED, "no"));
+        apply(writer.correctTransfer(0, rent, TransferType.DEPOSIT, 20, "too much"));
 
         RowBatch batch = model.takeBatch();
 

@@ -26,10 +26,10 @@ class StopOrdersTest {
 
     StopOrdersTest() {
         writer = new CommandWriter(buffer);
-        apply(writer.market().addAsset(0, ACME, 0, "ACME"));
-        apply(writer.market().addAsset(0, USD, 2, "USD"));
-        apply(writer.market().addInstrument(0, STOCK, ACME, USD, 0, 0, 1, 1, "ACME"));
-        apply(writer.market().changePhase(0, STOCK, Phase.CONTINUOUS));
+        apply(writer.addAsset(0, ACME, 0, "ACME"));
+        apply(writer.addAsset(0, USD, 2, "USD"));
+        apply(writer.addInstrument(0, STOCK, ACME, USD, 0, 0, 1, 1, "ACME"));
+        apply(writer.changePhase(0, STOCK, Phase.CONTINUOUS));
         apply(writer.openAccount(0, ACCOUNT));
         apply(writer.changeKyc(0, ACCOUNT, Kyc.VERIFIED));
         apply(writer.deposit(0, ACCOUNT, USD, 1_000, "cash"));

@@ -49,12 +49,11 @@ final class AnswerSender implements Function<ExchangeConnection, AutoCloseable> 
         return switch (request) {
             case ServiceRequest.Payment payment -> {
                 ExchangeTransfer transfer = payment.transfer();
-                yield writer.transfers()
-                        .changeTransfer(
-                                request.id(),
-                                new TransferKey(transfer.account(), transfer.id(), transfer.reference()),
-                                answer.accepted() ? TransferState.PAID : TransferState.REFUSED,
-                                answer.reason());
+                yield writer.changeTransfer(
+                        request.id(),
+                        new TransferKey(transfer.account(), transfer.id(), transfer.reference()),
+                        answer.accepted() ? TransferState.PAID : TransferState.REFUSED,
+                        answer.reason());
             }
             case ServiceRequest.IdentityCheck check ->
                 writer.answerCheck(

@@ -209,7 +209,7 @@ class CommandWindowTest {
     }
 
     private int tick(long correlationId) {
-        return writer.market().tick(correlationId);
+        return writer.tick(correlationId);
     }
 
     private String batch() {

@@ -2,6 +2,7 @@ package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.protocol.AddAssetDecoder;
 import dev.bourse.exchange.protocol.AddInstrumentDecoder;
+import dev.bourse.exchange.protocol.AllocateDecoder;
 import dev.bourse.exchange.protocol.AnnounceDepositDecoder;
 import dev.bourse.exchange.protocol.CancelAllOfAccountDecoder;
 import dev.bourse.exchange.protocol.CancelAllOfInstrumentDecoder;
@@ -14,10 +15,12 @@ import dev.bourse.exchange.protocol.CorrectTransferDecoder;
 import dev.bourse.exchange.protocol.DelistInstrumentDecoder;
 import dev.bourse.exchange.protocol.DepositDecoder;
 import dev.bourse.exchange.protocol.EndDayDecoder;
+import dev.bourse.exchange.protocol.EndGiveUpDecoder;
 import dev.bourse.exchange.protocol.HashBookDecoder;
 import dev.bourse.exchange.protocol.MarkSnapshotDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OpenAccountDecoder;
+import dev.bourse.exchange.protocol.OpenFirmAccountDecoder;
 import dev.bourse.exchange.protocol.OverrideDayDecoder;
 import dev.bourse.exchange.protocol.PlaceOrderDecoder;
 import dev.bourse.exchange.protocol.PlaceOrderWithOptionsDecoder;
@@ -30,6 +33,7 @@ import dev.bourse.exchange.protocol.SetCalendarDecoder;
 import dev.bourse.exchange.protocol.SetCancelTimerDecoder;
 import dev.bourse.exchange.protocol.SetCapacitiesDecoder;
 import dev.bourse.exchange.protocol.SetFeesDecoder;
+import dev.bourse.exchange.protocol.SetFirmDecoder;
 import dev.bourse.exchange.protocol.SetInstrumentLimitsDecoder;
 import dev.bourse.exchange.protocol.SetKillSwitchDecoder;
 import dev.bourse.exchange.protocol.SetMarketHaltDecoder;
@@ -53,7 +57,9 @@ final class CommandReader {
     private final OrderCommands orders;
     private final MassCancels massCancels;
     private final Markets markets;
-    private final FirmCommandReader firms;
+    private final Firms firms;
+    private final AllocationCommands allocations;
+
     private final CancelTimers cancelTimers;
     private final CommandOutputs outputs;
     private final CommandOutputs.StateHashing hashing;
@@ -92,6 +98,11 @@ final class CommandReader {
     private final OverrideDayDecoder overrideDay = new OverrideDayDecoder();
     private final MarkSnapshotDecoder markSnapshot = new MarkSnapshotDecoder();
 
+    private final SetFirmDecoder setFirm = new SetFirmDecoder();
+    private final OpenFirmAccountDecoder openFirmAccount = new OpenFirmAccountDecoder();
+    private final AllocateDecoder allocate = new AllocateDecoder();
+    private final EndGiveUpDecoder endGiveUp = new EndGiveUpDecoder();
+
     CommandReader(CoreState state, CommandOutputs outputs, CommandOutputs.StateHashing hashing) {
         numbering = state.numbering;
         accounts = new AccountCommands(state);
@@ -100,7 +111,8 @@ final class CommandReader {
         orders = new OrderCommands(state);
         massCancels = new MassCancels(state);
         markets = state.markets;
-        firms = new FirmCommandReader(state);
+        firms = state.firms;
+        allocations = new AllocationCommands(state);
         cancelTimers = state.cancelTimers;
         this.outputs = outputs;
         this.hashing = hashing;
@@ -236,7 +248,22 @@ final class CommandReader {
                 markets.schedule(scheduleTransition.wrap(buffer, at, blockLength, version), subject);
             case OverrideDayDecoder.TEMPLATE_ID ->
                 markets.override(overrideDay.wrap(buffer, at, blockLength, version), subject);
-            default -> firms.read(buffer, at, templateId, blockLength, version, subject);
+            default -> readFirm(buffer, at, templateId, blockLength, version, subject);
+        };
+    }
+
+    /** Executes a command about firms and allocations. */
+    private RejectReason readFirm(
+            DirectBuffer buffer, int at, int templateId, int blockLength, int version, CommandSubject subject) {
+        return switch (templateId) {
+            case SetFirmDecoder.TEMPLATE_ID -> firms.set(setFirm.wrap(buffer, at, blockLength, version), subject);
+            case OpenFirmAccountDecoder.TEMPLATE_ID ->
+                firms.openAccount(openFirmAccount.wrap(buffer, at, blockLength, version), subject);
+            case AllocateDecoder.TEMPLATE_ID ->
+                allocations.allocate(allocate.wrap(buffer, at, blockLength, version), subject);
+            case EndGiveUpDecoder.TEMPLATE_ID ->
+                allocations.endGiveUp(endGiveUp.wrap(buffer, at, blockLength, version), subject);
+            default -> RejectReason.UNKNOWN_TEMPLATE;
         };
     }
 
@@ -280,7 +307,11 @@ final class CommandReader {
             case SetCalendarDecoder.TEMPLATE_ID -> SetCalendarDecoder.BLOCK_LENGTH;
             case ScheduleTransitionDecoder.TEMPLATE_ID -> ScheduleTransitionDecoder.BLOCK_LENGTH;
             case OverrideDayDecoder.TEMPLATE_ID -> OverrideDayDecoder.BLOCK_LENGTH;
-            default -> FirmCommandReader.minBlockLength(templateId);
+            case SetFirmDecoder.TEMPLATE_ID -> SetFirmDecoder.BLOCK_LENGTH;
+            case OpenFirmAccountDecoder.TEMPLATE_ID -> OpenFirmAccountDecoder.BLOCK_LENGTH;
+            case AllocateDecoder.TEMPLATE_ID -> AllocateDecoder.BLOCK_LENGTH;
+            case EndGiveUpDecoder.TEMPLATE_ID -> EndGiveUpDecoder.BLOCK_LENGTH;
+            default -> -1;
         };
     }
 }

@@ -5,22 +5,29 @@ import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.protocol.AssetAddedEncoder;
 import dev.bourse.exchange.protocol.AuctionUncrossedEncoder;
 import dev.bourse.exchange.protocol.BookHashedEncoder;
+import dev.bourse.exchange.protocol.CalendarSetEncoder;
 import dev.bourse.exchange.protocol.CapacitiesSetEncoder;
+import dev.bourse.exchange.protocol.DayEndedEncoder;
+import dev.bourse.exchange.protocol.DayOverriddenEncoder;
+import dev.bourse.exchange.protocol.DayOverride;
 import dev.bourse.exchange.protocol.FeesSetEncoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.InstrumentAddedEncoder;
 import dev.bourse.exchange.protocol.InstrumentDelistedEncoder;
 import dev.bourse.exchange.protocol.InstrumentLimitsSetEncoder;
 import dev.bourse.exchange.protocol.MarketHaltSetEncoder;
+import dev.bourse.exchange.protocol.MarketTransitionEncoder;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.MatchingPolicySetEncoder;
+import dev.bourse.exchange.protocol.OverrideDayDecoder;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.PhaseChangedEncoder;
 import dev.bourse.exchange.protocol.PriceBandsSetEncoder;
+import dev.bourse.exchange.protocol.TransitionScheduledEncoder;
 import dev.bourse.exchange.risk.Capacities;
 import dev.bourse.exchange.risk.InstrumentLimits;
 
-/** Writes the outputs about assets, instruments, halts and capacities as numbered SBE messages. */
+/** Writes the outputs about assets, instruments, halts, capacities and trading days as numbered SBE messages. */
 final class MarketOutputs {
     private final OutputNumbering numbering;
     private final AssetAddedEncoder assetAdded = new AssetAddedEncoder();
@@ -37,6 +44,11 @@ final class MarketOutputs {
     private final LevelHash deepHash = new LevelHash(LevelHash.DEEP);
     private final InstrumentDelistedEncoder delisted = new InstrumentDelistedEncoder();
     private final CapacitiesSetEncoder capacitiesSet = new CapacitiesSetEncoder();
+    private final CalendarSetEncoder calendarSet = new CalendarSetEncoder();
+    private final TransitionScheduledEncoder scheduled = new TransitionScheduledEncoder();
+    private final DayOverriddenEncoder overridden = new DayOverriddenEncoder();
+    private final MarketTransitionEncoder transition = new MarketTransitionEncoder();
+    private final DayEndedEncoder dayEnded = new DayEndedEncoder();
 
     MarketOutputs(OutputNumbering numbering) {
         this.numbering = numbering;
@@ -242,5 +254,86 @@ final class MarketOutputs {
     private void putSymbol(int at, long first, long last) {
         numbering.buffer.putLong(at, first, AssetAddedEncoder.BYTE_ORDER);
         numbering.buffer.putLong(at + Long.BYTES, last, AssetAddedEncoder.BYTE_ORDER);
+    }
+
+    void calendarSet(Market market) {
+        calendarSet
+                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
+                .outputNumber(numbering.next())
+                .commandNumber(numbering.commandNumber)
+                .timestamp(numbering.timestamp)
+                .correlationId(numbering.correlationId)
+                .marketId(market.id)
+                .name(market.calendar);
+        numbering.send(CalendarSetEncoder.BLOCK_LENGTH);
+    }
+
+    void scheduled(Market market, int index) {
+        Schedule schedule = market.schedule;
+        scheduled
+                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
+                .outputNumber(numbering.next())
+                .commandNumber(numbering.commandNumber)
+                .timestamp(numbering.timestamp)
+                .correlationId(numbering.correlationId)
+                .time(schedule.time(index))
+                .marketId(market.id)
+                .date(schedule.date(index))
+                .phase(phase(schedule, index))
+                .endsDay(schedule.endsDay(index) ? Flag.YES : Flag.NO);
+        numbering.send(TransitionScheduledEncoder.BLOCK_LENGTH);
+    }
+
+    /** Writes the change, followed by all transitions that are now scheduled for the date. */
+    void overridden(Market market, DayOverride action, int date, OverrideDayDecoder command) {
+        overridden
+                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
+                .outputNumber(numbering.next())
+                .commandNumber(numbering.commandNumber)
+                .timestamp(numbering.timestamp)
+                .correlationId(numbering.correlationId)
+                .marketId(market.id)
+                .date(date)
+                .by(command.by())
+                .action(action)
+                .reason(command.reason());
+        numbering.send(DayOverriddenEncoder.BLOCK_LENGTH);
+        for (int i = 0; i < market.schedule.size(); i++) {
+            if (market.schedule.date(i) == date) {
+                scheduled(market, i);
+            }
+        }
+    }
+
+    void transitioned(Market market, int index) {
+        Schedule schedule = market.schedule;
+        transition
+                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
+                .outputNumber(numbering.next())
+                .commandNumber(numbering.commandNumber)
+                .timestamp(numbering.timestamp)
+                .correlationId(numbering.correlationId)
+                .time(schedule.time(index))
+                .marketId(market.id)
+                .date(schedule.date(index))
+                .phase(phase(schedule, index))
+                .endsDay(schedule.endsDay(index) ? Flag.YES : Flag.NO);
+        numbering.send(MarketTransitionEncoder.BLOCK_LENGTH);
+    }
+
+    void dayEnded(Market market, long orders) {
+        dayEnded.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
+                .outputNumber(numbering.next())
+                .commandNumber(numbering.commandNumber)
+                .timestamp(numbering.timestamp)
+                .correlationId(numbering.correlationId)
+                .orders(orders)
+                .marketId(market.id)
+                .date(market.date);
+        numbering.send(DayEndedEncoder.BLOCK_LENGTH);
+    }
+
+    private static Phase phase(Schedule schedule, int index) {
+        return Phase.get((short) schedule.phase(index).code());
     }
 }

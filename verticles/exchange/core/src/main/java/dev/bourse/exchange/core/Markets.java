@@ -21,7 +21,7 @@ final class Markets {
     private static final long NEVER = Long.MAX_VALUE;
 
     private final CoreState state;
-    private final MarketDayOutputs outputs;
+    private final MarketOutputs outputs;
     private final MassCancels massCancels;
     /** All markets without gaps. A market exists if there is one with a higher number. */
     private Market[] markets = {new Market(0)};
@@ -33,7 +33,7 @@ final class Markets {
     Markets(CoreState state) {
         this.state = state;
         massCancels = new MassCancels(state);
-        outputs = new MarketDayOutputs(state.numbering);
+        outputs = new MarketOutputs(state.numbering);
     }
 
     int count() {

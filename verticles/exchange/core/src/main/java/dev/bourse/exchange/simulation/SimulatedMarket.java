@@ -2,7 +2,6 @@ package dev.bourse.exchange.simulation;
 
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.message.CommandWriter;
-import dev.bourse.exchange.message.MarketCommandWriter;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.risk.Capacities;
@@ -27,7 +26,6 @@ final class SimulatedMarket {
     private final int makers;
     private final int traded;
     private final CommandWriter writer;
-    private final MarketCommandWriter market;
     private long step;
     private long reference;
 
@@ -39,7 +37,6 @@ final class SimulatedMarket {
         this.makers = makers;
         traded = Math.min(instruments, instrumentsOfAnAccount);
         this.writer = writer;
-        market = writer.market();
     }
 
     /**
@@ -63,7 +60,7 @@ final class SimulatedMarket {
         long at = step++ - 1;
         if (at <= instruments) {
             int asset = (int) at + 1;
-            return market.addAsset(correlationId, asset, asset == USD ? 2 : 0, asset == USD ? "USD" : "S" + at);
+            return writer.addAsset(correlationId, asset, asset == USD ? 2 : 0, asset == USD ? "USD" : "S" + at);
         }
         at -= instruments + 1;
         if (at < 4L * instruments) {
@@ -86,7 +83,7 @@ final class SimulatedMarket {
         Capacities defaults = new Capacities();
         int holdings = 2 * (makers * instruments + (accounts - makers) * traded);
         int orders = 2 * openOrders;
-        return market.setCapacities(
+        return writer.setCapacities(
                 correlationId,
                 Math.max(defaults.orders(), orders),
                 Math.max(defaults.ordersPerSide(), Math.min(orders, OrderBook.MAX_ORDERS_PER_SIDE)),
@@ -98,12 +95,12 @@ final class SimulatedMarket {
     private int instrumentCommand(long correlationId, int instrument, int part) {
         return switch (part) {
             case 0 ->
-                market.addInstrument(
+                writer.addInstrument(
                         correlationId, instrument, instrument + 1, USD, 5, 10, 1, 1, "S" + instrument + "/USD");
-            case 1 -> market.setPriceBands(correlationId, instrument, 9_000, 5_000, REFERENCE_PRICE);
+            case 1 -> writer.setPriceBands(correlationId, instrument, 9_000, 5_000, REFERENCE_PRICE);
             case 2 ->
-                market.setInstrumentLimits(correlationId, instrument, 1_000_000, 10_000_000_000L, 1_000_000_000, 0);
-            default -> market.changePhase(correlationId, instrument, Phase.CONTINUOUS);
+                writer.setInstrumentLimits(correlationId, instrument, 1_000_000, 10_000_000_000L, 1_000_000_000, 0);
+            default -> writer.changePhase(correlationId, instrument, Phase.CONTINUOUS);
         };
     }
 

@@ -19,7 +19,7 @@ class CapacityTest {
     private final TestExchange exchange = TestExchange.open();
 
     private List<String> setCapacities(int orders, int perSide, int perAccount, int accounts, int holdings) {
-        return exchange.send(w -> w.market().setCapacities(0, orders, perSide, perAccount, accounts, holdings));
+        return exchange.send(w -> w.setCapacities(0, orders, perSide, perAccount, accounts, holdings));
     }
 
     @Test
@@ -66,8 +66,8 @@ class CapacityTest {
         setCapacities(0, 0, 0, 3, 5);
         // The account of the exchange is the first of the three.
         assertThat(reason(exchange.send(w -> w.openAccount(0, 3)))).isEqualTo("CAPACITY");
-        exchange.send(w -> w.market().addAsset(0, 3, 0, "OTHER"));
-        exchange.send(w -> w.market().addAsset(0, 4, 0, "MORE"));
+        exchange.send(w -> w.addAsset(0, 3, 0, "OTHER"));
+        exchange.send(w -> w.addAsset(0, 4, 0, "MORE"));
 
         assertThat(exchange.deposit(ALICE, 3, 1)).hasSize(1);
         assertThat(reason(exchange.deposit(ALICE, 4, 1))).isEqualTo("CAPACITY");

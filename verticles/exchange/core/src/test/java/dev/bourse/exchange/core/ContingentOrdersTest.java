@@ -68,7 +68,7 @@ class ContingentOrdersTest {
                 order -> order.ocoStopPrice(90).timeInForce(TimeInForce.GTD).expireTime(2_000_000));
 
         exchange.now = 2_000_000;
-        exchange.send(writer -> writer.market().endDay(1));
+        exchange.send(writer -> writer.endDay(1));
         trade(80);
 
         assertThat(exchange.available(ALICE, ACME)).isEqualTo(1_000);
@@ -234,7 +234,7 @@ class ContingentOrdersTest {
 
     @Test
     void aFullExchangeHasRoomForTheExit() {
-        exchange.send(writer -> writer.market().setCapacities(1, 2, 0, 0, 0, 0));
+        exchange.send(writer -> writer.setCapacities(1, 2, 0, 0, 0, 0));
         exchange.placeWith(ALICE, BUY, 10, 100, order -> order.takeProfitPrice(110));
         assertThat(reason(exchange.buy(BOB, 1, 50))).isEqualTo("CAPACITY");
 

@@ -97,12 +97,12 @@ class FirmPropertiesTest {
         /** The first customer is the block account, and the next two belong to the other firm. */
         Run(long seed, int customers) {
             random = new Random(seed);
-            send(writer.firms().setFirm(1, "North", customers));
-            send(writer.firms().setFirm(1, "South", 2));
+            send(writer.setFirm(1, "North", customers));
+            send(writer.setFirm(1, "South", 2));
             for (int i = 0; i < customers + 2; i++) {
                 Customer customer = new Customer(BLOCK + i, i == 1 || i == 2 ? SOUTH : NORTH);
                 model.customers.put(customer.id, customer);
-                send(writer.firms().openAccount(1, customer.firm, "customer " + i, i == 0));
+                send(writer.openFirmAccount(1, customer.firm, "customer " + i, i == 0));
                 customer.money = 10_000_000;
                 send(writer.deposit(1, customer.id, USD, customer.money, number));
                 deposit(customer, 100_000);
@@ -137,7 +137,7 @@ class FirmPropertiesTest {
                     setCaps(customer.id, 1);
                 }
                 case 3 -> {
-                    send(writer.market().endDay(1));
+                    send(writer.endDay(1));
                     model.customers.values().forEach(each -> {
                         each.traded = 0;
                         each.allocated = 0;
@@ -215,15 +215,14 @@ class FirmPropertiesTest {
             long[] left = unallocated[buy ? 1 : 0];
             boolean givesUp = receiver.firm == SOUTH;
             TransferKey key = new TransferKey(BLOCK, number + 1, "allocation " + number);
-            int command = writer.firms()
-                    .allocate(
-                            1,
-                            BLOCK,
-                            key.reference(),
-                            ACME_USD,
-                            buy ? Side.BUY : Side.SELL,
-                            lots,
-                            givesUp ? SOUTH : receiver.id);
+            int command = writer.allocate(
+                    1,
+                    BLOCK,
+                    key.reference(),
+                    ACME_USD,
+                    buy ? Side.BUY : Side.SELL,
+                    lots,
+                    givesUp ? SOUTH : receiver.id);
             if (lots > left[0] || receiver.id == BLOCK) {
                 expect(Set.of(lots > left[0] ? "EXCEEDS_UNALLOCATED" : "INVALID_RECEIVER"), command);
                 return;
@@ -232,7 +231,7 @@ class FirmPropertiesTest {
             if (givesUp) {
                 send(command);
                 broken.addAll(model.brokenBy(SOUTH, buy, lots));
-                command = writer.firms().endGiveUp(1, key, AllocationState.BOOKED, receiver.id);
+                command = writer.endGiveUp(1, key, AllocationState.BOOKED, receiver.id);
             }
             if (expect(broken, command)) {
                 long value = left[1] * lots / left[0];
@@ -243,7 +242,7 @@ class FirmPropertiesTest {
                 receiver.allocated += givesUp ? 0 : lots;
                 seen.add(givesUp ? "given up" : "allocated");
             } else if (givesUp) {
-                send(writer.firms().endGiveUp(1, key, AllocationState.REFUSED, 0));
+                send(writer.endGiveUp(1, key, AllocationState.REFUSED, 0));
             }
         }
 

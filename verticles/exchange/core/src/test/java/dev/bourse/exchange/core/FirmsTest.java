@@ -33,11 +33,11 @@ class FirmsTest {
 
     @BeforeEach
     void theBlockAccountHasBoughtTen() {
-        exchange.send(w -> w.firms().setFirm(1, "North", 2));
-        exchange.send(w -> w.firms().setFirm(1, "South", 2));
-        exchange.send(w -> w.firms().openAccount(1, NORTH, "Block", true));
-        exchange.send(w -> w.firms().openAccount(1, NORTH, "Ada", false));
-        exchange.send(w -> w.firms().openAccount(1, SOUTH, "Cleo", false));
+        exchange.send(w -> w.setFirm(1, "North", 2));
+        exchange.send(w -> w.setFirm(1, "South", 2));
+        exchange.send(w -> w.openFirmAccount(1, NORTH, "Block", true));
+        exchange.send(w -> w.openFirmAccount(1, NORTH, "Ada", false));
+        exchange.send(w -> w.openFirmAccount(1, SOUTH, "Cleo", false));
         exchange.deposit(BLOCK, USD, 100_000);
         exchange.deposit(ADA, USD, 100_000);
         exchange.sell(ALICE, 10, 100);
@@ -46,11 +46,11 @@ class FirmsTest {
 
     @Test
     void aFirmOpensEachNameOnceAndNoMoreAccountsThanItMay() {
-        assertThat(reason(exchange.send(w -> w.firms().openAccount(1, NORTH, "Ada", false))))
+        assertThat(reason(exchange.send(w -> w.openFirmAccount(1, NORTH, "Ada", false))))
                 .isEqualTo("ACCOUNT_EXISTS");
-        assertThat(reason(exchange.send(w -> w.firms().openAccount(1, NORTH, "Cleo", false))))
+        assertThat(reason(exchange.send(w -> w.openFirmAccount(1, NORTH, "Cleo", false))))
                 .isEqualTo("FIRM_MAX_ACCOUNTS");
-        assertThat(reason(exchange.send(w -> w.firms().openAccount(1, ADA, "Cleo", false))))
+        assertThat(reason(exchange.send(w -> w.openFirmAccount(1, ADA, "Cleo", false))))
                 .isEqualTo("UNKNOWN_FIRM");
     }
 
@@ -120,12 +120,11 @@ class FirmsTest {
         TestExchange restarted = new TestExchange();
         SnapshotBytes.restore(SnapshotBytes.of(exchange.core), restarted.core);
         assertThat(restarted.held(BLOCK, ACME)).isEqualTo(10);
-        IntFunction<String> book =
-                to -> reason(restarted.send(w -> w.firms().endGiveUp(1, key, AllocationState.BOOKED, to)));
+        IntFunction<String> book = to -> reason(restarted.send(w -> w.endGiveUp(1, key, AllocationState.BOOKED, to)));
 
         assertThat(book.apply(ADA)).isEqualTo("INVALID_RECEIVER");
         assertThat(book.apply(CLEO)).isEqualTo("INSUFFICIENT_FUNDS");
-        restarted.send(w -> w.firms().endGiveUp(1, key, AllocationState.CANCELLED, 0));
+        restarted.send(w -> w.endGiveUp(1, key, AllocationState.CANCELLED, 0));
 
         assertThat(book.apply(CLEO)).isEqualTo("ALLOCATION_ENDED");
         assertThat(restarted.available(BLOCK, ACME)).isEqualTo(10);
@@ -157,6 +156,6 @@ class FirmsTest {
     }
 
     private List<String> allocate(String reference, long lots, int receiver) {
-        return exchange.send(w -> w.firms().allocate(1, BLOCK, reference, ACME_USD, Side.BUY, lots, receiver));
+        return exchange.send(w -> w.allocate(1, BLOCK, reference, ACME_USD, Side.BUY, lots, receiver));
     }
 }

@@ -29,7 +29,7 @@ class MarketDaysTest {
      */
     @BeforeEach
     void plan() {
-        exchange.send(w -> w.market().setCalendar(0, 0, 99, "nine-to-five"));
+        exchange.send(w -> w.setCalendar(0, 0, 99, "nine-to-five"));
         for (int day = 1; day <= 3; day++) {
             if (day != 2) {
                 schedule(day, 9, Phase.CONTINUOUS, false);
@@ -82,7 +82,7 @@ class MarketDaysTest {
     @DisplayName("A transition can only be scheduled once, and a calendar can only be set once")
     void aTransitionIsScheduledOnce() {
         assertThat(reason(schedule(3, 24, Phase.CLOSED, true))).isEqualTo("TRANSITION_NOT_LATER");
-        assertThat(reason(exchange.send(w -> w.market().setCalendar(0, 0, 99, "nine-to-five"))))
+        assertThat(reason(exchange.send(w -> w.setCalendar(0, 0, 99, "nine-to-five"))))
                 .isEqualTo("CALENDAR_IN_USE");
         assertThat(exchange.core.view().markets()).containsExactly(new PlannedMarket(0, 99, 4 * DAY));
     }
@@ -92,18 +92,18 @@ class MarketDaysTest {
     void aHaltedMarketResumesInTheDuePhase() {
         exchange.now = DAY + 10 * HOUR;
         exchange.tick();
-        exchange.send(w -> w.market().setMarketHalt(0, Flag.YES));
+        exchange.send(w -> w.setMarketHalt(0, Flag.YES));
         exchange.now = DAY + 16 * HOUR;
         exchange.tick();
         assertThat(phase()).isEqualTo("HALTED");
-        exchange.send(w -> w.market().setMarketHalt(0, Flag.NO));
+        exchange.send(w -> w.setMarketHalt(0, Flag.NO));
         assertThat(phase()).isEqualTo("CLOSING_AUCTION");
 
         exchange.phase(Phase.HALTED);
-        exchange.send(w -> w.market().setMarketHalt(0, Flag.YES));
+        exchange.send(w -> w.setMarketHalt(0, Flag.YES));
         exchange.now = DAY + 17 * HOUR;
         exchange.tick();
-        exchange.send(w -> w.market().setMarketHalt(0, Flag.NO));
+        exchange.send(w -> w.setMarketHalt(0, Flag.NO));
         assertThat(phase()).isEqualTo("HALTED");
     }
 
@@ -155,13 +155,13 @@ class MarketDaysTest {
     @Test
     @DisplayName("Each market has its own trading days")
     void eachMarketHasItsOwnDays() {
-        exchange.send(w -> w.market().setCalendar(0, 1, 7, "other"));
+        exchange.send(w -> w.setCalendar(0, 1, 7, "other"));
         exchange.send(w -> {
-            int length = w.market().addInstrument(0, 8, TestExchange.ACME, TestExchange.USD, 0, 0, 1, 1, "ACME.B");
-            w.market().inMarket(1);
+            int length = w.addInstrument(0, 8, TestExchange.ACME, TestExchange.USD, 0, 0, 1, 1, "ACME.B");
+            w.inMarket(1);
             return length;
         });
-        exchange.send(w -> w.market().scheduleTransition(0, 1, DAY + HOUR, Phase.CONTINUOUS, 1, false));
+        exchange.send(w -> w.scheduleTransition(0, 1, DAY + HOUR, Phase.CONTINUOUS, 1, false));
         exchange.now = DAY + HOUR;
         exchange.tick();
         assertThat(exchange.core.view().book(8).phase().name()).isEqualTo("CONTINUOUS");
@@ -169,11 +169,11 @@ class MarketDaysTest {
     }
 
     private List<String> schedule(int day, int hour, Phase phase, boolean endsDay) {
-        return exchange.send(w -> w.market().scheduleTransition(0, 0, day * DAY + hour * HOUR, phase, day, endsDay));
+        return exchange.send(w -> w.scheduleTransition(0, 0, day * DAY + hour * HOUR, phase, day, endsDay));
     }
 
     private List<String> override(DayOverride action, int date, long by) {
-        return exchange.send(w -> w.market().overrideDay(0, 0, action, date, by, "as the board decided"));
+        return exchange.send(w -> w.overrideDay(0, 0, action, date, by, "as the board decided"));
     }
 
     private String phase() {

@@ -288,7 +288,7 @@ class OrderLifeTest {
     void day() {
         exchange.place(ALICE, Side.BUY, 1, 100, order -> order.timeInForce(TimeInForce.DAY));
         exchange.buy(ALICE, 1, 100);
-        assertThat(exchange.send(w -> w.market().endDay(0)))
+        assertThat(exchange.send(w -> w.endDay(0)))
                 .satisfiesExactly(
                         first -> assertThat(first).startsWith("OrderCancelled ").endsWith("reason=END_OF_DAY"),
                         last -> assertThat(last).isEqualTo("DayEnded orders=1 marketId=0 date=0"));

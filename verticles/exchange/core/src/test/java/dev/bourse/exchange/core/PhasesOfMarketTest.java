@@ -6,7 +6,7 @@ import static dev.bourse.exchange.core.TestExchange.ALICE;
 import static dev.bourse.exchange.core.TestExchange.BOB;
 import static dev.bourse.exchange.core.TestExchange.USD;
 import static dev.bourse.exchange.core.TestExchange.reason;
-import static dev.bourse.exchange.message.MarketCommandWriter.KEEP;
+import static dev.bourse.exchange.message.CommandWriter.KEEP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.protocol.Flag;
@@ -28,7 +28,7 @@ class PhasesOfMarketTest {
 
     /** Trades at a price and returns whether this started an auction. */
     private boolean trade(long price) {
-        exchange.send(w -> w.market().setPriceBands(0, ACME_USD, 500, 0, KEEP));
+        exchange.send(w -> w.setPriceBands(0, ACME_USD, 500, 0, KEEP));
         exchange.sell(BOB, 1, price);
         exchange.buy(ALICE, 1, price);
         return phase(ACME_USD) == dev.bourse.exchange.matching.Phase.VOLATILITY_AUCTION;
@@ -57,7 +57,7 @@ class PhasesOfMarketTest {
         int seconds = 7_200;
         for (int second = 0; second < seconds; second++) {
             exchange.now += 1_000_000;
-            exchange.send(w -> w.market().cancelAllOfInstrument(0, ACME_USD));
+            exchange.send(w -> w.cancelAllOfInstrument(0, ACME_USD));
             long price = second % 2 == 0 ? 120 : 100;
             exchange.sell(second % 2 == 0 ? BOB : ALICE, 1, price);
             exchange.buy(second % 2 == 0 ? ALICE : BOB, 1, price);
@@ -70,11 +70,11 @@ class PhasesOfMarketTest {
     @DisplayName("one command halts all instruments, and one resumes each in its previous phase")
     void marketHalt() {
         for (int instrument : new int[] {OTHER, CLOSED}) {
-            exchange.send(w -> w.market().addInstrument(0, instrument, ACME, USD, 0, 0, 1, 1, "S" + instrument));
+            exchange.send(w -> w.addInstrument(0, instrument, ACME, USD, 0, 0, 1, 1, "S" + instrument));
         }
-        exchange.send(w -> w.market().changePhase(0, OTHER, Phase.OPENING_AUCTION));
+        exchange.send(w -> w.changePhase(0, OTHER, Phase.OPENING_AUCTION));
 
-        assertThat(exchange.send(w -> w.market().setMarketHalt(0, Flag.YES)))
+        assertThat(exchange.send(w -> w.setMarketHalt(0, Flag.YES)))
                 .containsExactly(
                         "PhaseChanged instrumentId=7 phase=HALTED byPriceBand=NO",
                         "PhaseChanged instrumentId=8 phase=HALTED byPriceBand=NO",
@@ -82,7 +82,7 @@ class PhasesOfMarketTest {
         assertThat(reason(exchange.buy(ALICE, 1, 100))).isEqualTo("PHASE_REFUSES_ORDERS");
         assertThat(reason(exchange.phase(Phase.CONTINUOUS))).isEqualTo("MARKET_HALTED");
 
-        assertThat(exchange.send(w -> w.market().setMarketHalt(0, Flag.NO)))
+        assertThat(exchange.send(w -> w.setMarketHalt(0, Flag.NO)))
                 .containsExactly(
                         "PhaseChanged instrumentId=7 phase=CONTINUOUS byPriceBand=NO",
                         "PhaseChanged instrumentId=8 phase=OPENING_AUCTION byPriceBand=NO",
@@ -94,7 +94,7 @@ class PhasesOfMarketTest {
     @DisplayName("a delisted instrument has no orders, and its number and symbol cannot be used again")
     void delisting() {
         exchange.buy(ALICE, 1, 100);
-        List<String> outputs = exchange.send(w -> w.market().delistInstrument(0, ACME_USD));
+        List<String> outputs = exchange.send(w -> w.delistInstrument(0, ACME_USD));
         assertThat(outputs).hasSize(3);
         assertThat(outputs.get(0)).startsWith("OrderCancelled").endsWith("reason=INSTRUMENT");
         assertThat(outputs.get(2))
@@ -104,9 +104,9 @@ class PhasesOfMarketTest {
         assertThat(exchange.available(ALICE, ACME)).isEqualTo(1_000);
         assertThat(reason(exchange.buy(ALICE, 1, 100))).isEqualTo("INSTRUMENT_DELISTED");
         assertThat(reason(exchange.phase(Phase.CONTINUOUS))).isEqualTo("INSTRUMENT_DELISTED");
-        assertThat(reason(exchange.send(w -> w.market().addInstrument(0, ACME_USD, ACME, USD, 0, 0, 1, 1, "NEW"))))
+        assertThat(reason(exchange.send(w -> w.addInstrument(0, ACME_USD, ACME, USD, 0, 0, 1, 1, "NEW"))))
                 .isEqualTo("INSTRUMENT_EXISTS");
-        assertThat(reason(exchange.send(w -> w.market().addInstrument(0, 99, ACME, USD, 0, 0, 1, 1, "ACME/USD"))))
+        assertThat(reason(exchange.send(w -> w.addInstrument(0, 99, ACME, USD, 0, 0, 1, 1, "ACME/USD"))))
                 .isEqualTo("INSTRUMENT_EXISTS");
     }
 }

@@ -80,17 +80,17 @@ final class RandomCommands {
     private int setUp() {
         int step = setUp++;
         if (step < ASSETS) {
-            return writer.market().addAsset(correlationId, step + 1, step, "ASSET" + step);
+            return writer.addAsset(correlationId, step + 1, step, "ASSET" + step);
         }
         step -= ASSETS;
         if (step < INSTRUMENTS) {
             int i = step + 1;
-            return writer.market()
-                    .addInstrument(correlationId, i, base(i), quote(i), maker(i), taker(i), lot(i), tick(i), "I" + i);
+            return writer.addInstrument(
+                    correlationId, i, base(i), quote(i), maker(i), taker(i), lot(i), tick(i), "I" + i);
         }
         step -= INSTRUMENTS;
         if (step < INSTRUMENTS) {
-            return writer.market().changePhase(correlationId, step + 1, Phase.CONTINUOUS);
+            return writer.changePhase(correlationId, step + 1, Phase.CONTINUOUS);
         }
         step -= INSTRUMENTS;
         if (step < ACCOUNTS) {
@@ -144,7 +144,7 @@ final class RandomCommands {
             return writer.withdraw(correlationId, account(), asset(), random.nextInt(5_000), ++reference);
         }
         if (kind < 940) {
-            return writer.market().tick(correlationId);
+            return writer.tick(correlationId);
         }
         return kind < 992 ? rare() : broken();
     }
@@ -152,46 +152,43 @@ final class RandomCommands {
     private int rare() {
         return switch (random.nextInt(18)) {
             case 0 -> writer.cancelAllOfAccount(correlationId, account(), random.nextInt(INSTRUMENTS + 2));
-            case 1 -> writer.market().cancelAllOfInstrument(correlationId, instrument());
+            case 1 -> writer.cancelAllOfInstrument(correlationId, instrument());
             case 2, 3 -> writer.setKillSwitch(correlationId, account(), random.nextInt(8) == 0 ? Flag.YES : Flag.NO);
-            case 4 -> writer.market().endDay(correlationId);
-            case 5 -> writer.market().changePhase(correlationId, instrument(), Phase.get((short) random.nextInt(7)));
-            case 6, 7 -> writer.market().changePhase(correlationId, instrument(), Phase.CONTINUOUS);
+            case 4 -> writer.endDay(correlationId);
+            case 5 -> writer.changePhase(correlationId, instrument(), Phase.get((short) random.nextInt(7)));
+            case 6, 7 -> writer.changePhase(correlationId, instrument(), Phase.CONTINUOUS);
             case 8 ->
-                writer.market()
-                        .setPriceBands(
-                                correlationId,
-                                instrument(),
-                                random.nextInt(2) * 700,
-                                random.nextInt(2) * 800,
-                                95 + random.nextInt(10));
+                writer.setPriceBands(
+                        correlationId,
+                        instrument(),
+                        random.nextInt(2) * 700,
+                        random.nextInt(2) * 800,
+                        95 + random.nextInt(10));
             case 9 ->
                 writer.setAccountLimits(
                         correlationId, account(), some(20), some(50), some(60), some(20_000), some(50_000), some(900));
             case 10 ->
-                writer.market()
-                        .setInstrumentLimits(
-                                correlationId, instrument(), some(70), some(20_000), some(50_000), some(900));
+                writer.setInstrumentLimits(
+                        correlationId, instrument(), some(70), some(20_000), some(50_000), some(900));
             case 11 ->
                 random.nextBoolean()
-                        ? writer.market().setMatchingPolicy(correlationId, instrument(), MatchingPolicy.get((short)
-                                random.nextInt(3)))
-                        : writer.market().setFees(correlationId, instrument(), random.nextInt(40), random.nextInt(60));
+                        ? writer.setMatchingPolicy(
+                                correlationId, instrument(), MatchingPolicy.get((short) random.nextInt(3)))
+                        : writer.setFees(correlationId, instrument(), random.nextInt(40), random.nextInt(60));
             case 12 -> schedule();
             case 13 ->
-                writer.market()
-                        .overrideDay(
-                                correlationId,
-                                0,
-                                DayOverride.get((short) random.nextInt(4)),
-                                day - random.nextInt(3),
-                                random.nextInt(100_000),
-                                "");
+                writer.overrideDay(
+                        correlationId,
+                        0,
+                        DayOverride.get((short) random.nextInt(4)),
+                        day - random.nextInt(3),
+                        random.nextInt(100_000),
+                        "");
             case 14, 15 ->
                 random.nextInt(20) == 0
-                        ? writer.market().delistInstrument(correlationId, instrument())
-                        : writer.market().setMarketHalt(correlationId, random.nextInt(4) == 0 ? Flag.YES : Flag.NO);
-            case 16 -> writer.transfers().setApprovalLimit(correlationId, asset(), random.nextInt(3_000));
+                        ? writer.delistInstrument(correlationId, instrument())
+                        : writer.setMarketHalt(correlationId, random.nextInt(4) == 0 ? Flag.YES : Flag.NO);
+            case 16 -> writer.setApprovalLimit(correlationId, asset(), random.nextInt(3_000));
             default ->
                 writer.changeKyc(correlationId, account(), random.nextInt(9) == 0 ? Kyc.SUSPENDED : Kyc.VERIFIED);
         };
@@ -201,7 +198,7 @@ final class RandomCommands {
         planned = Math.max(planned, now) + random.nextInt(8_000_000);
         day++;
         Phase phase = random.nextInt(4) == 0 ? Phase.get((short) random.nextInt(6)) : Phase.CONTINUOUS;
-        return writer.market().scheduleTransition(correlationId, 0, planned, phase, day, random.nextBoolean());
+        return writer.scheduleTransition(correlationId, 0, planned, phase, day, random.nextBoolean());
     }
 
     /** Returns no limit half of the time. */

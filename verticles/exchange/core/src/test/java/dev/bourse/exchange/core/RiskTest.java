@@ -5,8 +5,8 @@ import static dev.bourse.exchange.core.TestExchange.ALICE;
 import static dev.bourse.exchange.core.TestExchange.BOB;
 import static dev.bourse.exchange.core.TestExchange.USD;
 import static dev.bourse.exchange.core.TestExchange.reason;
-import static dev.bourse.exchange.message.MarketCommandWriter.KEEP;
-import static dev.bourse.exchange.message.MarketCommandWriter.KEEP_INT;
+import static dev.bourse.exchange.message.CommandWriter.KEEP;
+import static dev.bourse.exchange.message.CommandWriter.KEEP_INT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.protocol.Flag;
@@ -22,7 +22,7 @@ class RiskTest {
     private final TestExchange exchange = TestExchange.open();
 
     private void limitInstrument(long quantity, long value, long position, long dayVolume) {
-        exchange.send(w -> w.market().setInstrumentLimits(0, ACME_USD, quantity, value, position, dayVolume));
+        exchange.send(w -> w.setInstrumentLimits(0, ACME_USD, quantity, value, position, dayVolume));
     }
 
     private void limitAccount(int openOrders, int rate, long quantity, long value, long position, long dayVolume) {
@@ -74,14 +74,14 @@ class RiskTest {
         exchange.sell(BOB, 6, 100);
         exchange.buy(ALICE, 6, 100);
         assertThat(reason(exchange.buy(ALICE, 5, 100))).isEqualTo("MAX_DAY_VOLUME");
-        exchange.send(w -> w.market().endDay(0));
+        exchange.send(w -> w.endDay(0));
         assertThat(exchange.buy(ALICE, 5, 100)).hasSize(2);
     }
 
     @Test
     @DisplayName("a buy too far above the market price, or a sell too far below it, is rejected")
     void collar() {
-        exchange.send(w -> w.market().setPriceBands(0, ACME_USD, 0, 1_000, 200));
+        exchange.send(w -> w.setPriceBands(0, ACME_USD, 0, 1_000, 200));
         assertThat(exchange.buy(ALICE, 1, 221)).singleElement().asString().contains(" allowed=220 ");
         assertThat(exchange.sell(ALICE, 1, 179)).singleElement().asString().contains(" allowed=180 ");
         assertThat(exchange.buy(ALICE, 1, 20)).hasSize(2);
@@ -114,7 +114,7 @@ class RiskTest {
     @Test
     @DisplayName("the collar of a stop order is around its stop price, not around the market price")
     void collarOfStops() {
-        exchange.send(w -> w.market().setPriceBands(0, ACME_USD, 0, 1_000, KEEP));
+        exchange.send(w -> w.setPriceBands(0, ACME_USD, 0, 1_000, KEEP));
         exchange.sell(BOB, 1, 100);
         exchange.buy(ALICE, 1, 100);
         assertThat(exchange.place(
@@ -137,7 +137,7 @@ class RiskTest {
     @DisplayName("single limits can be changed, and the output has all limits before and after the change")
     void partOfTheLimits() {
         limitInstrument(10, 0, 0, 7);
-        assertThat(exchange.send(w -> w.market().setInstrumentLimits(0, ACME_USD, KEEP, 5_000, KEEP, 0)))
+        assertThat(exchange.send(w -> w.setInstrumentLimits(0, ACME_USD, KEEP, 5_000, KEEP, 0)))
                 .containsExactly("InstrumentLimitsSet instrumentId=7 padding=[0,0,0,0] maxOrderQuantity=10"
                         + " maxOrderValue=5000 maxPosition=0 maxDayVolume=0 oldMaxOrderQuantity=10 oldMaxOrderValue=0"
                         + " oldMaxPosition=0 oldMaxDayVolume=7");
@@ -147,9 +147,9 @@ class RiskTest {
                 .asString()
                 .contains("maxOpenOrders=5 maxOrdersPerSecond=-1 oldMaxOpenOrders=5 oldMaxOrdersPerSecond=6");
         assertThat(reason(exchange.buy(ALICE, 1, 100))).isEqualTo("ORDER_RATE");
-        assertThat(reason(exchange.send(w -> w.market().setInstrumentLimits(0, ACME_USD, -2, 0, 0, 0))))
+        assertThat(reason(exchange.send(w -> w.setInstrumentLimits(0, ACME_USD, -2, 0, 0, 0))))
                 .isEqualTo("INVALID_LIMIT");
-        assertThat(exchange.send(w -> w.market().setFees(0, ACME_USD, KEEP_INT, 0)))
+        assertThat(exchange.send(w -> w.setFees(0, ACME_USD, KEEP_INT, 0)))
                 .containsExactly(
                         "FeesSet instrumentId=7 makerFeeBps=10 takerFeeBps=0 oldMakerFeeBps=10 oldTakerFeeBps=20");
     }

@@ -1,7 +1,6 @@
 package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.message.CommandWriter;
-import dev.bourse.exchange.message.MarketCommandWriter;
 import dev.bourse.exchange.message.MessageText;
 import dev.bourse.exchange.message.TransferKey;
 import dev.bourse.exchange.protocol.Flag;
@@ -59,7 +58,7 @@ final class TestExchange {
      */
     static TestExchange open() {
         TestExchange exchange = openWithPriceLimits();
-        exchange.send(w -> w.market().setPriceBands(6, ACME_USD, 0, 0, MarketCommandWriter.KEEP));
+        exchange.send(w -> w.setPriceBands(6, ACME_USD, 0, 0, CommandWriter.KEEP));
         exchange.outputs.clear();
         return exchange;
     }
@@ -67,9 +66,9 @@ final class TestExchange {
     /** Creates the same exchange with the default price band and collar. */
     static TestExchange openWithPriceLimits() {
         TestExchange exchange = new TestExchange();
-        exchange.send(w -> w.market().addAsset(1, USD, 2, "USD"));
-        exchange.send(w -> w.market().addAsset(2, ACME, 0, "ACME"));
-        exchange.send(w -> w.market().addInstrument(3, ACME_USD, ACME, USD, 10, 20, 1, 1, "ACME/USD"));
+        exchange.send(w -> w.addAsset(1, USD, 2, "USD"));
+        exchange.send(w -> w.addAsset(2, ACME, 0, "ACME"));
+        exchange.send(w -> w.addInstrument(3, ACME_USD, ACME, USD, 10, 20, 1, 1, "ACME/USD"));
         exchange.phase(Phase.CONTINUOUS);
         for (int account : new int[] {ALICE, BOB}) {
             exchange.send(w -> w.openAccount(4, account));
@@ -108,12 +107,12 @@ final class TestExchange {
         String text = String.valueOf(++reference);
         send(w -> w.withdraw(++correlationId, account, asset, amount, text));
         TransferKey key = new TransferKey(account, core.outputNumber(), text);
-        send(w -> w.transfers().changeTransfer(++correlationId, key, TransferState.APPROVED, ""));
-        send(w -> w.transfers().changeTransfer(++correlationId, key, TransferState.PAID, ""));
+        send(w -> w.changeTransfer(++correlationId, key, TransferState.APPROVED, ""));
+        send(w -> w.changeTransfer(++correlationId, key, TransferState.PAID, ""));
     }
 
     List<String> phase(Phase phase) {
-        return send(w -> w.market().changePhase(++correlationId, ACME_USD, phase));
+        return send(w -> w.changePhase(++correlationId, ACME_USD, phase));
     }
 
     /** Places a GTC limit order, or an order without a price if the price is 0. {@code more} can set further fields. */
@@ -177,7 +176,7 @@ final class TestExchange {
     }
 
     List<String> tick() {
-        return send(w -> w.market().tick(++correlationId));
+        return send(w -> w.tick(++correlationId));
     }
 
     long available(int account, int asset) {

@@ -96,10 +96,10 @@ class TransferPropertiesTest {
         Run() {
             ledger.instruments.put(
                     INSTRUMENT, new Units(2, 1, ONE, ONE, BigInteger.valueOf(30), BigInteger.valueOf(70)));
-            send(w -> w.market().addAsset(0, 1, 2, "USD"));
-            send(w -> w.market().addAsset(0, 2, 0, "ACME"));
-            send(w -> w.market().addInstrument(0, INSTRUMENT, 2, 1, 30, 70, 1, 1, "ACME/USD"));
-            send(w -> w.market().changePhase(0, INSTRUMENT, Phase.CONTINUOUS));
+            send(w -> w.addAsset(0, 1, 2, "USD"));
+            send(w -> w.addAsset(0, 2, 0, "ACME"));
+            send(w -> w.addInstrument(0, INSTRUMENT, 2, 1, 30, 70, 1, 1, "ACME/USD"));
+            send(w -> w.changePhase(0, INSTRUMENT, Phase.CONTINUOUS));
             for (int account = 1; account <= ACCOUNTS; account++) {
                 int each = account;
                 send(w -> w.openAccount(0, each));
@@ -116,9 +116,7 @@ class TransferPropertiesTest {
                     }
                 }
                 case ANNOUNCE ->
-                    begin(
-                            step,
-                            w -> w.transfers().announceDeposit(0, account, step.asset(), step.amount(), nextText()));
+                    begin(step, w -> w.announceDeposit(0, account, step.asset(), step.amount(), nextText()));
                 case WITHDRAW -> begin(step, w -> w.withdraw(0, account, step.asset(), step.amount(), ++references));
                 case WITHDRAW_FEES ->
                     begin(
@@ -133,7 +131,7 @@ class TransferPropertiesTest {
                 case SELL -> order(step, Side.SELL);
                 case KILL -> send(w -> w.setKillSwitch(0, account, Flag.YES));
                 case RELEASE -> send(w -> w.setKillSwitch(0, account, Flag.NO));
-                case SET_RULE -> send(w -> w.transfers().setApprovalLimit(0, step.asset(), step.amount()));
+                case SET_RULE -> send(w -> w.setApprovalLimit(0, step.asset(), step.amount()));
                 case RESTORE -> {
                     byte[] snapshot = SnapshotBytes.of(core);
                     core = new ExchangeCore(16);
@@ -178,7 +176,7 @@ class TransferPropertiesTest {
         private void change(Step step, TransferState state) {
             int index = transfers.size() - 1 - step.pick();
             if (index >= 0
-                    && send(w -> w.transfers().changeTransfer(0, transfers.get(index), state, ""))
+                    && send(w -> w.changeTransfer(0, transfers.get(index), state, ""))
                     && state == TransferState.PAID) {
                 Step paid = terms.get(index);
                 outside[paid.asset()] += paid.action() == Action.WITHDRAW ? paid.amount() : -paid.amount();
@@ -187,9 +185,7 @@ class TransferPropertiesTest {
 
         private void correct(Step step, TransferType type) {
             int index = transfers.size() - 1 - step.pick();
-            if (index >= 0
-                    && send(w ->
-                            w.transfers().correctTransfer(0, transfers.get(index), type, step.amount(), nextText()))) {
+            if (index >= 0 && send(w -> w.correctTransfer(0, transfers.get(index), type, step.amount(), nextText()))) {
                 outside[terms.get(index).asset()] += type == TransferType.WITHDRAWAL ? step.amount() : -step.amount();
             }
         }

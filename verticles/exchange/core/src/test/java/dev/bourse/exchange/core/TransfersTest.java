@@ -40,7 +40,7 @@ class TransfersTest {
     void aWithdrawalIsRefused() {
         TransferKey withdrawal = withdraw(ALICE, 300, "rent");
         change(withdrawal, APPROVED);
-        assertThat(exchange.send(w -> w.transfers().changeTransfer(0, withdrawal, REFUSED, "closed bank account")))
+        assertThat(exchange.send(w -> w.changeTransfer(0, withdrawal, REFUSED, "closed bank account")))
                 .singleElement()
                 .asString()
                 .contains("available=1000000 held=0", "reason=closed bank account", "state=REFUSED");
@@ -85,14 +85,14 @@ class TransfersTest {
                 new TransferKey(ALICE, id, "rents"))) {
             assertThat(reason(change(other, APPROVED))).isEqualTo("UNKNOWN_TRANSFER");
         }
-        assertThat(reason(exchange.send(w -> w.transfers().changeTransfer(0, withdrawal, APPROVED, "bell \7"))))
+        assertThat(reason(exchange.send(w -> w.changeTransfer(0, withdrawal, APPROVED, "bell \7"))))
                 .isEqualTo("MALFORMED");
     }
 
     @Test
     @DisplayName("A rule approves transfers up to an amount, but never those of the exchange's own account")
     void approvalLimit() {
-        assertThat(exchange.send(w -> w.transfers().setApprovalLimit(0, USD, 300)))
+        assertThat(exchange.send(w -> w.setApprovalLimit(0, USD, 300)))
                 .containsExactly("ApprovalLimitSet amount=300 oldAmount=0 assetId=1");
         exchange.outputs.clear();
         withdraw(ALICE, 300, "small");
@@ -155,10 +155,10 @@ class TransfersTest {
         exchange.send(w -> w.openAccount(0, 3));
         for (int i = 0; i < TransferCommands.MAX_OPEN_TRANSFERS; i++) {
             String reference = "d" + i;
-            assertThat(exchange.send(w -> w.transfers().announceDeposit(0, 3, ACME, 1, reference)))
+            assertThat(exchange.send(w -> w.announceDeposit(0, 3, ACME, 1, reference)))
                     .hasSize(1);
         }
-        assertThat(reason(exchange.send(w -> w.transfers().announceDeposit(0, 3, ACME, 1, "more"))))
+        assertThat(reason(exchange.send(w -> w.announceDeposit(0, 3, ACME, 1, "more"))))
                 .isEqualTo("MAX_OPEN_TRANSFERS");
         assertThat(reason(exchange.send(w -> w.closeAccount(0, 3)))).isEqualTo("ACCOUNT_HAS_TRANSFERS");
     }
@@ -187,15 +187,15 @@ class TransfersTest {
 
     private TransferKey announce(long amount, String reference) {
         long id = exchange.core.outputNumber() + 1;
-        exchange.send(w -> w.transfers().announceDeposit(0, ALICE, USD, amount, reference));
+        exchange.send(w -> w.announceDeposit(0, ALICE, USD, amount, reference));
         return new TransferKey(ALICE, id, reference);
     }
 
     private List<String> change(TransferKey transfer, TransferState state) {
-        return exchange.send(w -> w.transfers().changeTransfer(0, transfer, state, ""));
+        return exchange.send(w -> w.changeTransfer(0, transfer, state, ""));
     }
 
     private List<String> correct(TransferKey transfer, TransferType type, long amount, String reference) {
-        return exchange.send(w -> w.transfers().correctTransfer(0, transfer, type, amount, reference));
+        return exchange.send(w -> w.correctTransfer(0, transfer, type, amount, reference));
     }
 }

@@ -48,7 +48,7 @@ public final class SchedulePlanner {
         if (isOther) {
             String name = calendar.name();
             String shown = name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH));
-            commands.add(command(w -> w.market().setCalendar(++correlationId, market.id(), calendarId, shown)));
+            commands.add(command(w -> w.setCalendar(++correlationId, market.id(), calendarId, shown)));
         }
         Instant from = isNew ? now : Instant.EPOCH.plus(market.plannedUntil(), ChronoUnit.MICROS);
         if (isNew) {
@@ -62,14 +62,13 @@ public final class SchedulePlanner {
     }
 
     private byte[] schedule(PlannedMarket market, Transition transition) {
-        return command(w -> w.market()
-                .scheduleTransition(
-                        ++correlationId,
-                        market.id(),
-                        ChronoUnit.MICROS.between(Instant.EPOCH, transition.time()),
-                        phase(transition.phase()),
-                        Math.toIntExact(transition.date().toEpochDay()),
-                        transition.endsDay()));
+        return command(w -> w.scheduleTransition(
+                ++correlationId,
+                market.id(),
+                ChronoUnit.MICROS.between(Instant.EPOCH, transition.time()),
+                phase(transition.phase()),
+                Math.toIntExact(transition.date().toEpochDay()),
+                transition.endsDay()));
     }
 
     private byte[] command(ToIntFunction<CommandWriter> write) {

@@ -28,10 +28,10 @@ final class TestMarket {
     /** Returns the commands that open the market, with correlation ids from 1. */
     List<byte[]> opening() {
         List<byte[]> commands = new ArrayList<>();
-        commands.add(command(w -> w.market().addAsset(next(), USD, 2, "USD")));
-        commands.add(command(w -> w.market().addAsset(next(), ACME, 0, "ACME")));
-        commands.add(command(w -> w.market().addInstrument(next(), ACME_USD, ACME, USD, 10, 20, 1, 1, "ACME/USD")));
-        commands.add(command(w -> w.market().changePhase(next(), ACME_USD, Phase.CONTINUOUS)));
+        commands.add(command(w -> w.addAsset(next(), USD, 2, "USD")));
+        commands.add(command(w -> w.addAsset(next(), ACME, 0, "ACME")));
+        commands.add(command(w -> w.addInstrument(next(), ACME_USD, ACME, USD, 10, 20, 1, 1, "ACME/USD")));
+        commands.add(command(w -> w.changePhase(next(), ACME_USD, Phase.CONTINUOUS)));
         for (int account = 1; account <= 2; account++) {
             int each = account;
             commands.add(command(w -> w.openAccount(next(), each)));
@@ -96,7 +96,7 @@ final class TestMarket {
 
     /** Lets the exchange approve transfers of USD up to an amount. */
     byte[] approveUpTo(long amount) {
-        return command(w -> w.transfers().setApprovalLimit(next(), USD, amount));
+        return command(w -> w.setApprovalLimit(next(), USD, amount));
     }
 
     /** Requests a withdrawal of USD. */
@@ -105,7 +105,7 @@ final class TestMarket {
     }
 
     byte[] tick() {
-        return command(w -> w.market().tick(next()));
+        return command(w -> w.tick(next()));
     }
 
     byte[] cancel(int account, long orderId) {
@@ -113,7 +113,7 @@ final class TestMarket {
     }
 
     byte[] markSnapshot(long id) {
-        return command(w -> w.market().markSnapshot(next(), id));
+        return command(w -> w.markSnapshot(next(), id));
     }
 
     /** Returns the correlation id of the last command. */
