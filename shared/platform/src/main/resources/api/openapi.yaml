@@ -3534,6 +3534,10 @@ components:
         triggered: {type: boolean, description: True if a trade has reached the stop price. Otherwise missing}
         cancelOnDisconnect: {type: boolean, description: True if the order ends with its connection. Otherwise missing}
         displayQuantity: {$ref: '#/components/schemas/Decimal', description: Part that the order book shows. Missing if it shows all}
+        minimumQuantity: {$ref: '#/components/schemas/Decimal', description: Quantity that had to trade at once}
+        expireTime: {type: integer, description: 'End of a gtd order or deadline of an ioc order, microseconds since 1970 UTC'}
+        funds: {$ref: '#/components/schemas/Decimal', description: 'Highest cost of a market buy, or the budget'}
+        selfTradePrevention: {type: string, enum: [cancel-incoming, cancel-both], description: Missing for the default cancel-resting}
         quantity: {$ref: '#/components/schemas/Decimal', description: 'Total quantity, in units of the base asset'}
         filledQuantity: {$ref: '#/components/schemas/Decimal'}
         remainingQuantity: {$ref: '#/components/schemas/Decimal', description: Open quantity}

@@ -74,7 +74,7 @@ record ModelOrders(OrderClient client, SessionOrders orders, OrderReports report
     private void restateExits(int account, long bracketId) {
         client.model().account(account).stream()
                 .flatMap(found -> found.openOrders(bracketId).stream())
-                .filter(order -> order.options().parentId() == bracketId && orders.find(order.id()) == null)
+                .filter(order -> order.placed().parentId() == bracketId && orders.find(order.id()) == null)
                 .forEach(exit -> restate(exit, OrderIdentity.EXIT + exit.id()));
     }
 

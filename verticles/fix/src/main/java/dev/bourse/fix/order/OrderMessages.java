@@ -3,7 +3,6 @@ package dev.bourse.fix.order;
 import dev.bourse.fix.order.PendingRequest.Kind;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.model.ListedInstrument;
-import dev.bourse.gateway.order.NewOrder;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import java.util.List;
@@ -53,7 +52,7 @@ public final class OrderMessages {
         }
         OrderFields fields = new OrderFields(message.getHeader(), message);
         if (!type.equals(MsgType.ORDER_SINGLE)) {
-            new OrderExtensions(fields).refuseDryRun();
+            fields.refuseDryRun();
         }
         if (REPEATABLE.contains(type) && fields.isPossibleResend() && status.answerIfKnown(fields)) {
             return true;
@@ -86,6 +85,7 @@ public final class OrderMessages {
         if (list.has(ContingencyType.FIELD)) {
             throw list.invalid("ContingencyType", ContingencyType.FIELD, "only lists of independent orders");
         }
+        list.refuseOthersOfList();
         client.admit(Call.ORDER_BATCH, entries.size());
         String key = String.valueOf(orders.requests.nextCorrelationId());
         for (Group entry : entries) {
@@ -100,18 +100,18 @@ public final class OrderMessages {
                 return;
             }
             String clientId = unusedId(fields);
-            ListedInstrument instrument = NewOrder.instrument(fields.text(Symbol.FIELD), client.model());
+            ListedInstrument instrument = client.model().tradable(fields.text(Symbol.FIELD));
             OrderIdentity order = new OrderIdentity(
                     client.tradingAccount(fields.account()), instrument.id(), fields.isBuy(), clientId);
-            Kind kind = new OrderExtensions(fields).isDryRun() ? Kind.DRY_RUN : Kind.NEW;
+            Kind kind = fields.isDryRun() ? Kind.DRY_RUN : Kind.NEW;
             orders.requests.add(new PendingRequest(
-                    kind, sentMillis, clientId, list, order, commands.place(fields, order, instrument)));
+                    kind, sentMillis, clientId, list, order, commands.place(fields, order.account(), instrument)));
         } catch (Problem problem) {
             client.send(reports.refused(fields, ExecType.REJECTED, problem));
         }
     }
 
-    private void change(Kind kind, OrderFields fields, long sentMillis) {
+    private void change(Kind kind, OrderFields fields, long sentMillis) throws FieldNotFound {
         String named = fields.text(OrigClOrdID.FIELD);
         SessionOrder known =
                 fields.number(OrderID.FIELD) > 0 ? orders.find(fields.number(OrderID.FIELD)) : orders.find(named);
@@ -135,7 +135,7 @@ public final class OrderMessages {
                     fields.text(Symbol.FIELD).equals(reports.instrument(order).symbol()));
             byte[] change = kind == Kind.CANCEL
                     ? commands.cancel(order)
-                    : commands.replace(fields, order, reports.instrument(order), known);
+                    : commands.replace(fields, order, reports.instrument(order), orders.find(order.firstClientId()));
             orders.requests.add(new PendingRequest(
                     kind, sentMillis, clientId, known == null ? named : known.clientId, order, change));
         } catch (Problem problem) {
@@ -156,8 +156,7 @@ public final class OrderMessages {
 
     private void cancelAll(OrderFields fields, long sentMillis) throws FieldNotFound {
         char scope = fields.message().getChar(MassCancelRequestType.FIELD);
-        OrderExtensions extensions = new OrderExtensions(fields);
-        boolean later = extensions.setsTimer();
+        boolean later = fields.setsTimer();
         try {
             client.admit(later ? Call.CANCEL_AFTER : Call.CANCEL_ALL);
             String clientId = unusedId(fields);
@@ -167,7 +166,7 @@ public final class OrderMessages {
             int account = later ? client.tradingAccount(fields.account()) : client.cancellingAccount(fields.account());
             int instrument = instrumentOf(fields, scope, later);
             byte[] command = later
-                    ? commands.cancelAfter(account, extensions.timerSeconds())
+                    ? commands.cancelAfter(account, fields.timerSeconds())
                     : commands.cancelAll(account, instrument);
             OrderIdentity all = new OrderIdentity(account, instrument, false, "");
             orders.requests.add(new PendingRequest(Kind.MASS_CANCEL, sentMillis, clientId, "", all, command));

@@ -1,6 +1,6 @@
 package dev.bourse.fix.order;
 
-import dev.bourse.exchange.order.OrderOptions;
+import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.AllCancelledDecoder;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
@@ -137,12 +137,12 @@ public final class OrderReporter {
     }
 
     /** Returns whether the session follows the order. */
-    boolean accepted(OrderAcceptedDecoder event, OrderOptions options) {
+    boolean accepted(OrderAcceptedDecoder event, NewOrder placed) {
         boolean follows = dropCopy
                 ? client.mayRead(event.accountId())
-                : options.parentId() != 0 || answer(event.correlationId()) != null;
+                : placed.parentId() != 0 || answer(event.correlationId()) != null;
         if (follows) {
-            SessionOrder order = SessionOrder.of(event, options);
+            SessionOrder order = SessionOrder.of(event, placed);
             orders.add(order);
             orders.protect(order.parentId);
             report(reports.change(order, ExecType.NEW));

@@ -114,13 +114,13 @@ public final class OrderReports {
     /** A report on a new order that the exchange has not accepted. */
     FixBody unaccepted(PendingRequest request, char execType, char status) {
         ListedInstrument instrument = instrument(request.order());
-        String quantity = instrument.lot().text(request.quantity());
+        String quantity = instrument.lot().text(request.placed().quantity());
         return withoutOrder(execType, status)
                 .put(ClOrdID.FIELD, request.clientId())
                 .put(OrderCodes.ACCOUNT, request.order().account())
                 .put(Symbol.FIELD, instrument.symbol())
                 .put(OrderCodes.SIDE, OrderCodes.side(request.order().buy()))
-                .put(OrderQty.FIELD, request.quantity() == 0 ? "" : quantity)
+                .put(OrderQty.FIELD, request.placed().quantity() == 0 ? "" : quantity)
                 .put(LeavesQty.FIELD, status == OrdStatus.PENDING_NEW ? quantity : "0");
     }
 

@@ -1,7 +1,7 @@
 package dev.bourse.fix.order;
 
 import dev.bourse.exchange.message.CommandWriter;
-import dev.bourse.exchange.protocol.PlaceOrderDecoder;
+import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.session.CommandStreams;
 import dev.bourse.exchange.session.Messages;
@@ -71,9 +71,8 @@ record PendingRequest(
         return event.commandTemplateId() != Messages.templateId(new UnsafeBuffer(command), 0);
     }
 
-    /** The lots of a new order. */
-    long quantity() {
-        return new UnsafeBuffer(command)
-                .getLong(Messages.HEADER + PlaceOrderDecoder.quantityEncodingOffset(), PlaceOrderDecoder.BYTE_ORDER);
+    /** The order of a request that {@link #isOrder}. */
+    NewOrder placed() {
+        return NewOrder.ofCommand(command);
     }
 }

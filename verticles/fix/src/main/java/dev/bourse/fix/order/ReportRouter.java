@@ -1,6 +1,6 @@
 package dev.bourse.fix.order;
 
-import dev.bourse.exchange.order.OrderOptions;
+import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.AllCancelledDecoder;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
@@ -88,7 +88,7 @@ public final class ReportRouter implements OutputListener {
     @Override
     public void onOrderAccepted(OrderAcceptedDecoder event) {
         if (event.hasOptions() == Flag.NO) {
-            accept(event, OrderOptions.NONE);
+            accept(event, NewOrder.of(event));
         } else {
             acceptedBytes.putBytes(0, event.buffer(), event.offset(), OrderAcceptedDecoder.BLOCK_LENGTH);
             withoutOptions = new OrderAcceptedDecoder()
@@ -101,20 +101,20 @@ public final class ReportRouter implements OutputListener {
         OrderAcceptedDecoder order = withoutOptions;
         withoutOptions = null;
         if (order != null) {
-            accept(order, OrderOptions.of(event));
+            accept(order, NewOrder.of(order).with(event));
         }
     }
 
     /** An exit order belongs to the session of its bracket, and not to that of the command that has caused it. */
-    private void accept(OrderAcceptedDecoder event, OrderOptions options) {
+    private void accept(OrderAcceptedDecoder event, NewOrder placed) {
         notify(
-                options.parentId() == 0 ? requester(event.correlationId()) : ownerOfBracket(options.parentId()),
+                placed.parentId() == 0 ? requester(event.correlationId()) : ownerOfBracket(placed.parentId()),
                 session -> {
-                    if (session.accepted(event, options)) {
+                    if (session.accepted(event, placed)) {
                         byOrder.put(event.orderId(), session);
                     }
                 });
-        notifyWithCopies(null, session -> session.accepted(event, options));
+        notifyWithCopies(null, session -> session.accepted(event, placed));
     }
 
     private @Nullable OrderReporter ownerOfBracket(long id) {

@@ -1,26 +1,19 @@
 package dev.bourse.fix.order;
 
 import dev.bourse.exchange.message.CommandWriter;
-import dev.bourse.exchange.order.OrderOptions;
-import dev.bourse.exchange.protocol.Flag;
-import dev.bourse.exchange.protocol.OrderType;
-import dev.bourse.exchange.protocol.PlaceOrderEncoder;
+import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.ReplaceOrderEncoder;
-import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.SetCancelTimerEncoder;
-import dev.bourse.exchange.protocol.Side;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
-import dev.bourse.gateway.model.Step;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import quickfix.FieldNotFound;
-import quickfix.field.DisplayQty;
-import quickfix.field.MaxFloor;
-import quickfix.field.MinQty;
-import quickfix.field.OrdType;
 import quickfix.field.OrderQty;
 import quickfix.field.Price;
 import quickfix.field.StopPx;
@@ -37,57 +30,41 @@ final class RequestCommands {
         this.requests = requests;
     }
 
-    byte[] place(OrderFields fields, OrderIdentity order, ListedInstrument instrument) throws FieldNotFound {
-        OrderExtensions extensions = new OrderExtensions(fields);
-        OrderType type = fields.type();
-        Step lot = instrument.lot();
-        writer.place(requests.nextCorrelationId(), order.account(), order.instrument())
-                .clientOrderId(order.firstClientId())
-                .side(order.buy() ? Side.BUY : Side.SELL)
-                .orderType(type)
-                .timeInForce(fields.timeInForce(type))
-                .quantity(Math.max(0, fields.steps("OrderQty", OrderQty.FIELD, lot)))
-                .price(fields.steps("Price", Price.FIELD, instrument.tick()))
-                .stopPrice(
-                        extensions.isOco()
-                                ? PlaceOrderEncoder.stopPriceNullValue()
-                                : fields.steps("StopPx", StopPx.FIELD, instrument.tick()))
-                .displayQuantity(
-                        fields.has(DisplayQty.FIELD)
-                                ? fields.steps("DisplayQty", DisplayQty.FIELD, lot)
-                                : fields.steps("MaxFloor", MaxFloor.FIELD, lot))
-                .minimumQuantity(fields.steps("MinQty", MinQty.FIELD, lot))
-                .expireTime(fields.expireTime())
-                .postOnly(fields.isPostOnly() ? Flag.YES : Flag.NO)
-                .selfTradePrevention(SelfTradePrevention.CANCEL_RESTING);
-        OrderOptions options = extensions
-                .options(instrument)
-                .connectionId(client.connectionId())
-                .build();
-        if (options.equals(OrderOptions.NONE) && !extensions.isDryRun()) {
-            return written(CommandWriter.PLACE);
-        }
-        options.write(writer.options().dryRun(extensions.isDryRun() ? Flag.YES : Flag.NO));
-        return written(CommandWriter.PLACE_WITH_OPTIONS);
+    byte[] place(OrderFields fields, int account, ListedInstrument instrument) throws FieldNotFound {
+        NewOrder order = fields.order(instrument, client.connectionId());
+        long id = requests.nextCorrelationId();
+        return fields.isDryRun() ? order.dryRun(id, account) : order.command(id, account);
     }
 
     /** @param known null until the exchange has accepted the order */
-    byte[] replace(OrderFields fields, OrderIdentity order, ListedInstrument instrument, @Nullable SessionOrder known) {
+    byte[] replace(OrderFields fields, OrderIdentity order, ListedInstrument instrument, @Nullable SessionOrder known)
+            throws FieldNotFound {
+        Optional<Order> stored =
+                known == null ? Optional.empty() : client.model().order(known.id);
+        // An open order is in the model, or its request is pending.
+        NewOrder placed = stored.map(Order::placed)
+                .or(() -> Optional.ofNullable(requests.find(order.firstClientId()))
+                        .filter(PendingRequest::isOrder)
+                        .map(PendingRequest::placed))
+                .orElseThrow(() ->
+                        Problem.of(ErrorCode.UNKNOWN_ORDER, "The order '" + order.firstClientId() + "' is not open"));
+        long stopPrice = fields.steps("StopPx", StopPx.FIELD, instrument.tick());
+        long stopBefore = known == null ? placed.triggerPrice() : known.stopPrice;
+        fields.requireOnlyReplaceable(
+                placed,
+                instrument,
+                known == null ? placed.type() : known.type,
+                fields.has(StopPx.FIELD) ? stopPrice : stopBefore);
+
         long id = requests.nextCorrelationId();
         ReplaceOrderEncoder replace = order.isExit()
                 ? writer.replace(id, order.account(), order.exitId())
                 : writer.replace(id, order.account(), order.firstClientId());
         replace.price(fields.steps("Price", Price.FIELD, instrument.tick()))
                 .quantity(fields.steps("OrderQty", OrderQty.FIELD, instrument.lot()));
-        if (known != null) {
-            fields.requireUnchanged("OrdType", OrdType.FIELD, fields.type() == known.type);
-            fields.requireUnchanged(
-                    "TimeInForce", OrderCodes.TIME_IN_FORCE, fields.timeInForce(known.type) == known.timeInForce);
-        }
         // Clients repeat the stop price of an order that was triggered, which the exchange would reject.
-        if (known == null
-                || !client.model().order(known.id).map(Order::isTriggered).orElse(false)) {
-            replace.stopPrice(fields.steps("StopPx", StopPx.FIELD, instrument.tick()));
+        if (stopPrice != stopBefore || stored.filter(Order::isTriggered).isEmpty()) {
+            replace.stopPrice(stopPrice);
         }
         return written(CommandWriter.REPLACE);
     }

@@ -1,6 +1,6 @@
 package dev.bourse.fix.order;
 
-import dev.bourse.exchange.order.OrderOptions;
+import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderType;
@@ -46,17 +46,17 @@ final class SessionOrder {
         clientId = identity.firstClientId();
     }
 
-    static SessionOrder of(OrderAcceptedDecoder event, OrderOptions options) {
+    static SessionOrder of(OrderAcceptedDecoder event, NewOrder placed) {
         OrderIdentity identity = new OrderIdentity(
                 event.accountId(),
                 event.instrumentId(),
                 event.side() == Side.BUY,
-                clientIdOf(event.orderId(), event.clientOrderId(), options));
+                clientIdOf(event.orderId(), event.clientOrderId(), placed));
         SessionOrder order = new SessionOrder(event.orderId(), identity, event.orderType(), event.timeInForce());
         order.price = event.price();
-        order.stopPrice = options.isOco() ? options.ocoStopPrice() : event.stopPrice();
+        order.stopPrice = placed.triggerPrice();
         order.quantity = event.quantity();
-        order.link(options);
+        order.link(placed);
         return order;
     }
 
@@ -66,14 +66,14 @@ final class SessionOrder {
                 known.account(),
                 known.instrument().id(),
                 known.side() == Side.BUY,
-                clientIdOf(known.id(), known.clientOrderId(), known.options()));
+                clientIdOf(known.id(), known.clientOrderId(), known.placed()));
         SessionOrder order = new SessionOrder(known.id(), identity, known.type(), known.timeInForce());
         order.price = known.price();
         order.stopPrice = known.stopPrice();
         order.quantity = known.quantity();
         order.filled = known.filled();
         order.value = known.value();
-        order.link(known.options());
+        order.link(known.placed());
         order.status = switch (known.status()) {
             case NEW -> known.filled() > 0 ? OrdStatus.PARTIALLY_FILLED : OrdStatus.NEW;
             case FILLED -> OrdStatus.FILLED;
@@ -82,13 +82,13 @@ final class SessionOrder {
         return order;
     }
 
-    private static String clientIdOf(long id, String given, OrderOptions options) {
-        return options.parentId() == 0 ? given : OrderIdentity.EXIT + id;
+    private static String clientIdOf(long id, String given, NewOrder placed) {
+        return placed.parentId() == 0 ? given : OrderIdentity.EXIT + id;
     }
 
-    private void link(OrderOptions options) {
-        isBracket = options.takeProfitPrice() != 0 || options.stopLossPrice() != 0;
-        parentId = options.parentId();
+    private void link(NewOrder placed) {
+        isBracket = placed.isBracket();
+        parentId = placed.parentId();
     }
 
     static char statusAfter(@Nullable CancelReason reason) {

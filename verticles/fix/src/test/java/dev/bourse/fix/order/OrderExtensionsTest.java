@@ -158,6 +158,10 @@ class OrderExtensionsTest {
         "8023=97.001, StopLossPx(8023)",
         "18=a, PegOffsetValue(211)",
         "211=2|836=2, PegOffsetType(836)",
+        "836=1, PegOffsetValue(211)",
+        "111=0, MaxFloor(111)",
+        "111=2|1138=3, MaxFloor(111)",
+        "8028=4, SelfMatchPrevention(8028)",
         "11=exit:1, ClOrdID(11)"
     })
     void aWrongFieldIsNamedAndChangesNothing(String fields, String name) {
@@ -165,6 +169,44 @@ class OrderExtensionsTest {
 
         assertThat(session.settle()).singleElement().asString().contains("invalid-field: " + name);
         assertThat(session.commands).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"168=20990101-00:00:00", "432=20990101", "8032=97"})
+    void aFieldThatWouldNotBeObeyedIsRefusedByItsTag(String field) {
+        String refusal = "unknown-field: Tag " + field.substring(0, field.indexOf('='));
+        session.receive(BUY + "|" + field);
+        session.receive(BUY);
+        session.receive("35=G|11=b|41=a|" + field);
+
+        assertThat(session.settle())
+                .filteredOn(answer -> answer.contains(refusal))
+                .hasSize(2);
+        assertThat(session.commands).hasSize(1);
+        assertThatThrownBy(() -> session.receiveList(field, BUY)).hasMessageContaining("Tag ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "8022=106, TakeProfitPx(8022)",
+        "111=5, MaxFloor(111)",
+        "110=5, MinQty(110)",
+        "18=6, ExecInst(18)",
+        "59=1, TimeInForce(59)",
+        "40=4, OrdType(40)",
+        "8020=Y, OneCancelsOther(8020)"
+    })
+    void aReplaceRequestCanRepeatAFieldButNotChangeIt(String change, String name) {
+        String repeated = "35=G|41=a|44=99|59=0|8022=105|8023=97|8024=96";
+        session.receive(BRACKET);
+        session.receive(repeated + "|11=while-pending|" + change);
+        assertThat(session.settle()).anyMatch(answer -> answer.contains("invalid-field: " + name));
+
+        session.receive(repeated + "|11=while-open|" + change);
+        assertThat(session.settle()).singleElement().asString().contains("invalid-field: " + name);
+
+        session.receive(repeated + "|11=b");
+        session.expect("11=b|150=5|44=99.00");
     }
 
     private void tradeAt100() {

@@ -33,6 +33,7 @@ import quickfix.SessionID;
 final class SimulatedFixSession implements OrderClient, SequencedExchange.Listener {
     static final long LIFETIME_MILLIS = 30_000;
     private static final int STREAM = 7;
+    private static final String LIMIT_BUY = "55=ACME|40=2|54=1|";
 
     /** The messages that were stored, and the commands that were ever sent. */
     final List<String> delivered = new ArrayList<>();
@@ -71,7 +72,7 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
     /** Takes a message with the fields of a limit order to buy, unless it has others. */
     void receive(String fields) {
         Message message = new Message();
-        fill(message.getHeader(), message, (fields.startsWith("35=q") ? "" : "54=1|") + fields);
+        fill(message.getHeader(), message, (fields.startsWith("35=q") ? "55=ACME|" : LIMIT_BUY) + fields);
         handle(message);
     }
 
@@ -81,23 +82,23 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
         fill(message.getHeader(), message, "35=E|68=" + orders.length + "|" + fields);
         for (String order : orders) {
             Group entry = new Group(73, 11);
-            fill(message.getHeader(), entry, "54=1|" + order);
+            fill(message.getHeader(), entry, LIMIT_BUY + order.replace("35=D|", ""));
             message.addGroup(entry);
         }
         handle(message);
     }
 
     private static void fill(FieldMap header, FieldMap body, String fields) {
-        for (String field : ("55=ACME|40=2|" + fields).split("\\|", -1)) {
+        for (String field : fields.split("\\|", -1)) {
             String[] parts = field.split("=", 2);
             int tag = Integer.parseInt(parts[0]);
-            (Set.of(52, 97, 122).contains(tag) ? header : body).setString(tag, parts[1]);
+            (Set.of(35, 52, 97, 122).contains(tag) ? header : body).setString(tag, parts[1]);
         }
     }
 
     private void handle(Message message) {
         try {
-            new OrderMessages(this, reporter).handle(message.getString(35), message, nowMillis);
+            new OrderMessages(this, reporter).handle(message.getHeader().getString(35), message, nowMillis);
         } catch (FieldNotFound missing) {
             throw new AssertionError(missing);
         }

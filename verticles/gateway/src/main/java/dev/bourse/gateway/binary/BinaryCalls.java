@@ -16,7 +16,6 @@ import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.gateway.order.NewOrder;
 import dev.bourse.gateway.order.OrderReference;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Address;
@@ -98,7 +97,7 @@ public final class BinaryCalls {
     private Future<BinaryAnswer> place(BinaryCaller caller, BinaryRequest request) {
         PlaceOrderDecoder order =
                 new PlaceOrderDecoder().wrap(request.block(), 0, request.block().capacity(), VERSION);
-        ListedInstrument instrument = NewOrder.instrument(order.symbol(), exchange.model());
+        ListedInstrument instrument = exchange.model().tradable(order.symbol());
         Request call = caller.request(NO_PARAMETERS, BinaryFields.of(order, instrument));
         return isDryRun(order)
                 ? calls.answer(Call.PREVIEW_ORDER, call)
@@ -171,7 +170,7 @@ public final class BinaryCalls {
             }
             return Map.of(
                     "place",
-                    BinaryFields.of(order, NewOrder.instrument(order.symbol(), exchange.model()))
+                    BinaryFields.of(order, exchange.model().tradable(order.symbol()))
                             .all());
         }
         if (part.template() == ReplaceOrderDecoder.TEMPLATE_ID) {

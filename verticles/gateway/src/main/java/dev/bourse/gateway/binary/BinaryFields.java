@@ -7,6 +7,7 @@ import dev.bourse.client.protocol.ReplaceOrderDecoder;
 import dev.bourse.client.protocol.SelfTradePrevention;
 import dev.bourse.client.protocol.Side;
 import dev.bourse.client.protocol.TimeInForce;
+import dev.bourse.exchange.order.OrderField;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Step;
 import dev.bourse.gateway.order.Fields;
@@ -24,36 +25,42 @@ final class BinaryFields {
 
     /** The body of a new order. */
     static Fields of(PlaceOrderDecoder order, ListedInstrument instrument) {
-        Step tick = instrument.tick();
-        Step lot = instrument.lot();
-        Step quote = instrument.quote().step();
         BinaryFields body = new BinaryFields()
                 .text("symbol", instrument.symbol())
                 .text("clientOrderId", order.clientOrderId())
-                .whole("account", order.account())
-                .whole("expireTime", order.expireTime())
-                .whole("trailingBps", order.trailingBps())
-                .steps("price", order.price(), tick)
-                .steps("stopPrice", order.stopPrice(), tick)
-                .steps("stopLimitPrice", order.stopLimitPrice(), tick)
-                .steps("trailingDistance", order.trailingDistance(), tick)
-                .steps("takeProfitPrice", order.takeProfitPrice(), tick)
-                .steps("stopLossPrice", order.stopLossPrice(), tick)
-                .steps("stopLossLimitPrice", order.stopLossLimitPrice(), tick)
-                .steps("quantity", order.quantity(), lot)
-                .steps("displayQuantity", order.displayQuantity(), lot)
-                .steps("minimumQuantity", order.minimumQuantity(), lot)
-                .steps("funds", order.funds(), quote)
-                .steps("amount", order.amount(), quote)
-                .word("side", order.sideRaw(), Side.values(), Side::value)
-                .word("orderType", order.orderTypeRaw(), OrderType.values(), OrderType::value)
-                .word("timeInForce", order.timeInForceRaw(), TimeInForce.values(), TimeInForce::value)
-                .word(
-                        "selfTradePrevention",
-                        order.selfTradePreventionRaw(),
-                        SelfTradePrevention.values(),
-                        SelfTradePrevention::value);
-        return body.flag("postOnly", order.postOnlyRaw()).build();
+                .whole("account", order.account());
+        for (OrderField field : OrderField.OF_CLIENTS) {
+            body.add(field, order, instrument.step(field));
+        }
+        return body.build();
+    }
+
+    /** The switch has no default, so that the compiler finds a field that this protocol lacks. */
+    private BinaryFields add(OrderField field, PlaceOrderDecoder order, Step step) {
+        String name = field.word();
+        return switch (field) {
+            case SIDE -> word(name, order.sideRaw(), Side.values(), Side::value);
+            case ORDER_TYPE -> word(name, order.orderTypeRaw(), OrderType.values(), OrderType::value);
+            case TIME_IN_FORCE -> word(name, order.timeInForceRaw(), TimeInForce.values(), TimeInForce::value);
+            case SELF_TRADE_PREVENTION ->
+                word(name, order.selfTradePreventionRaw(), SelfTradePrevention.values(), SelfTradePrevention::value);
+            case POST_ONLY -> flag(name, order.postOnlyRaw());
+            case PRICE -> steps(name, order.price(), step);
+            case QUANTITY -> steps(name, order.quantity(), step);
+            case STOP_PRICE -> steps(name, order.stopPrice(), step);
+            case DISPLAY_QUANTITY -> steps(name, order.displayQuantity(), step);
+            case MINIMUM_QUANTITY -> steps(name, order.minimumQuantity(), step);
+            case EXPIRE_TIME -> steps(name, order.expireTime(), step);
+            case FUNDS -> steps(name, order.funds(), step);
+            case AMOUNT -> steps(name, order.amount(), step);
+            case OCO_LIMIT_PRICE -> steps(name, order.stopLimitPrice(), step);
+            case TRAILING_DISTANCE -> steps(name, order.trailingDistance(), step);
+            case TRAILING_BPS -> steps(name, order.trailingBps(), step);
+            case TAKE_PROFIT_PRICE -> steps(name, order.takeProfitPrice(), step);
+            case STOP_LOSS_PRICE -> steps(name, order.stopLossPrice(), step);
+            case STOP_LOSS_LIMIT_PRICE -> steps(name, order.stopLossLimitPrice(), step);
+            case OCO_STOP_PRICE, CONNECTION_ID, PARENT_ID -> this;
+        };
     }
 
     /** The body of a change of an order. */

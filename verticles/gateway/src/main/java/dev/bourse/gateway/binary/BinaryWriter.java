@@ -16,6 +16,7 @@ import dev.bourse.client.protocol.OrderTriggeredEncoder;
 import dev.bourse.client.protocol.PreviewedEncoder;
 import dev.bourse.client.protocol.RejectedEncoder;
 import dev.bourse.client.protocol.Side;
+import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
@@ -136,22 +137,20 @@ final class BinaryWriter {
         OrderAcceptedEncoder message = new OrderAcceptedEncoder()
                 .wrapAndApplyHeader(buffer, append(OrderAcceptedEncoder.BLOCK_LENGTH), header);
         describe(event, message.order());
-        message.price(event.price())
-                .quantity(event.quantity())
-                .stopPrice(event.order().firstStopPrice());
+        NewOrder placed = event.order().placed();
+        message.price(placed.price()).quantity(placed.quantity()).stopPrice(placed.triggerPrice());
     }
 
     private void executed(AccountEvent.Executed event) {
         OrderExecutedEncoder message = new OrderExecutedEncoder()
                 .wrapAndApplyHeader(buffer, append(OrderExecutedEncoder.BLOCK_LENGTH), header);
         describe(event, message.order());
-        AccountEvent.Fill fill = event.fill();
         message.matchId(event.match())
-                .price(fill.price())
-                .quantity(fill.quantity())
+                .price(event.price())
+                .quantity(event.quantity())
                 .remaining(event.remaining())
-                .value(fill.value())
-                .fee(fill.fee())
+                .value(event.value())
+                .fee(event.fee())
                 .liquidity(Liquidity.valueOf(event.liquidity().name()));
     }
 
@@ -159,9 +158,9 @@ final class BinaryWriter {
         OrderReplacedEncoder message = new OrderReplacedEncoder()
                 .wrapAndApplyHeader(buffer, append(OrderReplacedEncoder.BLOCK_LENGTH), header);
         describe(event, message.order());
-        message.price(event.amounts().price())
-                .quantity(event.amounts().quantity())
-                .stopPrice(event.amounts().stopPrice())
+        message.price(event.price())
+                .quantity(event.quantity())
+                .stopPrice(event.stopPrice())
                 .remaining(event.remaining())
                 .keptPriority(flag(event.keptPriority()))
                 .automatic(flag(event.automatic()));

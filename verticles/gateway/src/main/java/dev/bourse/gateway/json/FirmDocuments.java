@@ -69,6 +69,6 @@ public final class FirmDocuments {
                 .put("symbol", instrument.symbol())
                 .put("side", portion.buy() ? "buy" : "sell")
                 .put("quantity", instrument.lot().text(portion.lots()));
-        return Documents.putTrading(json, instrument, portion.lots(), portion.value(), portion.fee());
+        return OrderDocuments.putTrading(json, instrument, portion.lots(), portion.value(), portion.fee());
     }
 }

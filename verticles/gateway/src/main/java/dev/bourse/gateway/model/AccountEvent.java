@@ -17,26 +17,29 @@ public sealed interface AccountEvent {
     /** The order in its current state, not in that at the time of the event. */
     Order order();
 
-    /** The order was accepted. */
-    record Accepted(long sequence, long timeMicros, Order order, long price, long quantity) implements AccountEvent {}
+    /** The order was accepted, as {@link Order#placed} has it. */
+    record Accepted(long sequence, long timeMicros, Order order) implements AccountEvent {}
 
     /**
      * The order was executed, in part or completely.
      *
      * @param match id of the match, the same for both sides
+     * @param value in quote units, without fee
+     * @param fee in quote units
      * @param remaining open quantity after the execution
      */
     record Executed(
-            long sequence, long timeMicros, Order order, long match, Fill fill, long remaining, Liquidity liquidity)
+            long sequence,
+            long timeMicros,
+            Order order,
+            long match,
+            long price,
+            long quantity,
+            long value,
+            long fee,
+            long remaining,
+            Liquidity liquidity)
             implements AccountEvent {}
-
-    /**
-     * The amounts of an execution.
-     *
-     * @param value in quote units, without fee
-     * @param fee in quote units
-     */
-    record Fill(long price, long quantity, long value, long fee) {}
 
     /** The open part of the order was cancelled. */
     record Cancelled(long sequence, long timeMicros, Order order, long quantity, CancelReason reason)
@@ -45,14 +48,16 @@ public sealed interface AccountEvent {
     /**
      * The prices or the quantity of the order were changed.
      *
-     * @param amounts after the change, with a stop price only if the order waits for it
+     * @param stopPrice 0 unless the order waits for it
      * @param automatic whether the exchange changed the order, and not the account
      */
     record Replaced(
             long sequence,
             long timeMicros,
             Order order,
-            Order.Amounts amounts,
+            long price,
+            long quantity,
+            long stopPrice,
             long remaining,
             boolean keptPriority,
             boolean automatic)

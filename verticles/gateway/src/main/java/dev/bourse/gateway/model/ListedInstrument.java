@@ -1,6 +1,7 @@
 package dev.bourse.gateway.model;
 
 import dev.bourse.exchange.book.MarketBook;
+import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.market.snapshot.Snapshot;
@@ -105,6 +106,16 @@ public final class ListedInstrument {
             throw new IllegalStateException("the prices of " + symbol + " are not decimal numbers");
         }
         return tick;
+    }
+
+    /** The step of a field of an order in this instrument. It is 1 for the fields that are no decimal numbers. */
+    public Step step(OrderField field) {
+        return switch (field.unit()) {
+            case TICKS -> tick();
+            case LOTS -> lot;
+            case MONEY -> quote.step();
+            case TIME, NUMBER, FLAG, CHOICE, INTERNAL -> new Step(BigDecimal.ONE);
+        };
     }
 
     /** Returns false if prices are not decimal numbers, for example with a tick of one third. */

@@ -146,21 +146,8 @@ final class ModelSeed implements ExchangeStateVisitor {
     @Override
     public void order(ExchangeOrder state) {
         ListedInstrument instrument = Objects.requireNonNull(model.instruments.get(state.instrument()));
-        Order order = new Order(
-                state.account(),
-                instrument,
-                new Order.Terms(
-                        state.id(),
-                        state.clientOrderId(),
-                        exchangeState.time(),
-                        new Order.Instructions(state.side(), state.type(), state.timeInForce(), state.postOnly()),
-                        new Order.Amounts(
-                                state.price(),
-                                state.filled() + state.remaining(),
-                                state.stopPrice(),
-                                state.displayQuantity()),
-                        Order.OnArrival.UNKNOWN));
-        order.setOptions(state.options());
+        Order order = new Order(state.id(), state.account(), instrument, exchangeState.time(), state.terms());
+        order.complete = false;
         order.remaining = state.remaining();
         order.filled = state.filled();
         order.held = state.held();

@@ -1,11 +1,12 @@
 package dev.bourse.gateway.model;
 
-import dev.bourse.exchange.order.OrderOptions;
+import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.CancelReason;
+import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.OrderType;
-import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.exchange.state.ExchangeOrder;
 import dev.bourse.market.snapshot.Snapshot;
 import org.jspecify.annotations.Nullable;
 
@@ -19,12 +20,11 @@ public final class Order {
     final ListedInstrument instrument;
     final int account;
     private final long id;
-    private final String clientOrderId;
     private final long createdMicros;
-    private final Instructions instructions;
-    private final Amounts placed;
-    private final OnArrival onArrival;
-    OrderOptions options = OrderOptions.NONE;
+    private NewOrder placed;
+    /** False if the order comes from the exchange's state, which lacks some fields. */
+    boolean complete = true;
+
     long price;
     long stopPrice;
     long quantity;
@@ -50,52 +50,17 @@ public final class Order {
         CANCELLED
     }
 
-    /** The properties of an order that do not change. */
-    record Terms(
-            long id,
-            String clientOrderId,
-            long createdMicros,
-            Instructions instructions,
-            Amounts amounts,
-            OnArrival onArrival) {}
-
-    /** How an order is executed. */
-    public record Instructions(Side side, OrderType type, TimeInForce timeInForce, boolean postOnly) {}
-
-    /** The prices and quantities with which an order is placed. A missing one is 0. */
-    public record Amounts(long price, long quantity, long stopPrice, long displayQuantity) {}
-
-    /**
-     * The properties that only matter when an order arrives. They also distinguish it from another order with the same
-     * client order id.
-     *
-     * @param isKnown false if the order comes from the exchange's state, which does not have these properties
-     * @param expireTime microseconds since 1970 UTC, 0 for none
-     */
-    public record OnArrival(
-            boolean isKnown,
-            long minimumQuantity,
-            long expireTime,
-            long funds,
-            SelfTradePrevention selfTradePrevention) {
-        /** The properties are not known. */
-        static final OnArrival UNKNOWN = new OnArrival(false, 0, 0, 0, SelfTradePrevention.NONE);
-    }
-
-    Order(int account, ListedInstrument instrument, Terms terms) {
+    Order(long id, int account, ListedInstrument instrument, long createdMicros, NewOrder placed) {
+        this.id = id;
         this.account = account;
         this.instrument = instrument;
-        id = terms.id();
-        clientOrderId = terms.clientOrderId();
-        createdMicros = terms.createdMicros();
-        updatedMicros = terms.createdMicros();
-        instructions = terms.instructions();
-        placed = terms.amounts();
+        this.createdMicros = createdMicros;
+        this.placed = placed;
+        updatedMicros = createdMicros;
         price = placed.price();
-        stopPrice = placed.stopPrice();
+        stopPrice = placed.triggerPrice();
         quantity = placed.quantity();
         remaining = placed.quantity();
-        onArrival = terms.onArrival();
     }
 
     public long id() {
@@ -104,7 +69,7 @@ public final class Order {
 
     /** The client order id, empty if there is none. */
     public String clientOrderId() {
-        return clientOrderId;
+        return placed.clientOrderId();
     }
 
     public int account() {
@@ -124,15 +89,15 @@ public final class Order {
     }
 
     public Side side() {
-        return instructions.side();
+        return placed.side();
     }
 
     public OrderType type() {
-        return instructions.type();
+        return placed.type();
     }
 
     public TimeInForce timeInForce() {
-        return instructions.timeInForce();
+        return placed.timeInForce();
     }
 
     public long price() {
@@ -144,16 +109,9 @@ public final class Order {
         return stopPrice;
     }
 
-    /** The stop price with which the order was placed. */
-    public long firstStopPrice() {
-        return options.isOco() ? options.ocoStopPrice() : placed.stopPrice();
-    }
-
     /** The limit of a one-cancels-other order's stop leg at one of its stop prices, 0 for none. */
     public long stopLimitPrice(long atStopPrice) {
-        return options.ocoLimitPrice() == 0 || atStopPrice == 0
-                ? 0
-                : options.ocoLimitPrice() + atStopPrice - options.ocoStopPrice();
+        return atStopPrice == 0 ? 0 : placed.ocoLimitAt(atStopPrice);
     }
 
     /** Returns true if a trade has reached the stop price. */
@@ -161,35 +119,23 @@ public final class Order {
         return triggered;
     }
 
-    /** The options with which the order was placed. */
-    public OrderOptions options() {
-        return options;
-    }
-
-    void setOptions(OrderOptions placedWith) {
-        options = placedWith;
-        stopPrice = firstStopPrice();
-    }
-
-    public long displayQuantity() {
-        return placed.displayQuantity();
-    }
-
-    public boolean postOnly() {
-        return instructions.postOnly();
-    }
-
     public long quantity() {
         return quantity;
     }
 
-    public Instructions instructions() {
-        return instructions;
+    /** The order as the exchange accepted it, before any change. */
+    public NewOrder placed() {
+        return placed;
     }
 
-    /** The prices and quantities with which the order was placed. */
-    public Amounts placed() {
-        return placed;
+    /** Returns false if {@link #placed} is only what the state of the exchange has, see {@link ExchangeOrder}. */
+    public boolean isComplete() {
+        return complete;
+    }
+
+    void setOptions(OrderOptionsSetDecoder event) {
+        placed = placed.with(event);
+        stopPrice = placed.triggerPrice();
     }
 
     public long filled() {
@@ -209,11 +155,6 @@ public final class Order {
         return cancelReason;
     }
 
-    /** The properties that mattered when the order arrived. */
-    public OnArrival onArrival() {
-        return onArrival;
-    }
-
     /** The executed value in quote units, without fee. Complete only if {@link #isTradingKnown}. */
     public long value() {
         return value;
@@ -230,23 +171,22 @@ public final class Order {
     }
 
     boolean isBuy() {
-        return instructions.side() == Side.BUY;
+        return placed.isBuy();
     }
 
     /** What it takes to create an order. */
-    record Placement(int account, ListedInstrument instrument, Terms terms) {
+    record Placement(long id, int account, ListedInstrument instrument, long createdMicros, NewOrder placed) {
         Order order() {
-            return new Order(account, instrument, terms);
+            return new Order(id, account, instrument, createdMicros, placed);
         }
     }
 
     Placement placement() {
-        return new Placement(
-                account, instrument, new Terms(id, clientOrderId, createdMicros, instructions, placed, onArrival));
+        return new Placement(id, account, instrument, createdMicros, placed);
     }
 
     void transfer(Snapshot snapshot) {
-        options = options.transfer(snapshot);
+        complete = snapshot.flag("complete", complete);
         stopPrice = snapshot.number("stop price", stopPrice);
         price = snapshot.number("price", price);
         quantity = snapshot.number("quantity", quantity);

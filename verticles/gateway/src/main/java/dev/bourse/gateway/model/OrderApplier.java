@@ -1,7 +1,7 @@
 package dev.bourse.gateway.model;
 
 import dev.bourse.exchange.account.BlockTrades;
-import dev.bourse.exchange.order.OrderOptions;
+import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Liquidity;
@@ -28,22 +28,7 @@ final class OrderApplier {
     void accepted(OrderAcceptedDecoder event) {
         ListedInstrument instrument = Objects.requireNonNull(
                 model.instruments.get(event.instrumentId()), "an order refers to an unknown instrument");
-        Order order = new Order(
-                event.accountId(),
-                instrument,
-                new Order.Terms(
-                        event.orderId(),
-                        event.clientOrderId(),
-                        event.timestamp(),
-                        new Order.Instructions(
-                                event.side(), event.orderType(), event.timeInForce(), event.postOnly() == Flag.YES),
-                        new Order.Amounts(event.price(), event.quantity(), event.stopPrice(), event.displayQuantity()),
-                        new Order.OnArrival(
-                                true,
-                                event.minimumQuantity(),
-                                event.expireTime(),
-                                event.funds(),
-                                event.selfTradePrevention())));
+        Order order = new Order(event.orderId(), event.accountId(), instrument, event.timestamp(), NewOrder.of(event));
         model.add(order);
         hold(order, event.held());
         position(order).open(order.isBuy(), order.remaining);
@@ -55,12 +40,12 @@ final class OrderApplier {
     /** The event of an order with options waits for them, so that clients get the whole order at once. */
     void optionsSet(OrderOptionsSetDecoder event) {
         Order order = model.orderOf(event.orderId());
-        order.setOptions(OrderOptions.of(event));
+        order.setOptions(event);
         publishAccepted(event.outputNumber(), order);
     }
 
     private void publishAccepted(long sequence, Order order) {
-        model.publish(new AccountEvent.Accepted(sequence, order.createdMicros(), order, order.price, order.quantity));
+        model.publish(new AccountEvent.Accepted(sequence, order.createdMicros(), order));
     }
 
     void rested(OrderRestedDecoder event) {
@@ -96,7 +81,10 @@ final class OrderApplier {
                 event.timestamp(),
                 order,
                 event.matchId(),
-                new AccountEvent.Fill(event.price(), event.quantity(), event.value(), event.fee()),
+                event.price(),
+                event.quantity(),
+                event.value(),
+                event.fee(),
                 event.remaining(),
                 event.liquidity()));
     }
@@ -133,7 +121,9 @@ final class OrderApplier {
                 event.outputNumber(),
                 event.timestamp(),
                 order,
-                new Order.Amounts(order.price, order.quantity, event.stopPrice(), order.displayQuantity()),
+                order.price,
+                order.quantity,
+                event.stopPrice(),
                 event.remaining(),
                 event.keptPriority() == Flag.YES,
                 event.automatic() == Flag.YES));

@@ -35,7 +35,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  */
 public final class ReadModel implements ExchangeModel {
     /** The version of the format of {@link #transfer}. Increase it with every change of the format. */
-    public static final int LAYOUT = 10;
+    public static final int LAYOUT = 11;
 
     private final Bounds bounds;
     private final Consumer<AccountEvent> listener;
@@ -197,6 +197,16 @@ public final class ReadModel implements ExchangeModel {
                 .orElseThrow(
                         () -> Problem.of(ErrorCode.UNKNOWN_INSTRUMENT, "No instrument has the symbol '" + symbol + "'")
                                 .field("symbol"));
+    }
+
+    /** As {@link #listed}, and fails with {@code no-decimal-prices} if no API can write the instrument's prices. */
+    public ListedInstrument tradable(String symbol) {
+        ListedInstrument instrument = listed(symbol);
+        if (!instrument.hasDecimalPrices()) {
+            throw Problem.of(ErrorCode.NO_DECIMAL_PRICES, "The prices of " + symbol + " are not decimal numbers")
+                    .field("symbol");
+        }
+        return instrument;
     }
 
     /** The next free instrument number. */

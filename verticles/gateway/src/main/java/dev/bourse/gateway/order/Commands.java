@@ -2,14 +2,14 @@ package dev.bourse.gateway.order;
 
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.message.TransferKey;
-import dev.bourse.exchange.order.OrderOptions;
+import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.AllocationState;
 import dev.bourse.exchange.protocol.DayOverride;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
-import dev.bourse.exchange.protocol.PlaceOrderEncoder;
+import dev.bourse.exchange.protocol.ReplaceOrderEncoder;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
@@ -26,19 +26,12 @@ public final class Commands {
 
     /** Places an order. */
     public byte[] place(int account, NewOrder order) {
-        order.write(writer.place(++correlationId, account, order.instrument().id()));
-        if (order.options().equals(OrderOptions.NONE)) {
-            return copy(CommandWriter.PLACE);
-        }
-        order.options().write(writer.options());
-        return copy(CommandWriter.PLACE_WITH_OPTIONS);
+        return order.command(++correlationId, account);
     }
 
     /** Asks what an order would do. */
     public byte[] preview(int account, NewOrder order) {
-        order.write(writer.place(++correlationId, account, order.instrument().id()));
-        order.options().write(writer.options().dryRun(Flag.YES));
-        return copy(CommandWriter.PLACE_WITH_OPTIONS);
+        return order.dryRun(++correlationId, account);
     }
 
     /** Cancels all orders of an account after a time. 0 seconds turn this off. */
@@ -248,8 +241,8 @@ public final class Commands {
     }
 
     /** Converts 0, which means that a field is absent, to the null value of SBE. */
-    static long optional(long value) {
-        return value == 0 ? PlaceOrderEncoder.priceNullValue() : value;
+    private static long optional(long value) {
+        return value == 0 ? ReplaceOrderEncoder.priceNullValue() : value;
     }
 
     private byte[] copy(int length) {

@@ -138,7 +138,7 @@ public final class Fields {
     }
 
     /** One of the constants, written in lower case with hyphens. */
-    public <E extends Enum<E>> E choice(String name, List<E> allowed) {
+    public <E extends Enum<?>> E choice(String name, List<E> allowed) {
         Optional<E> chosen = value(name) instanceof String text
                 ? allowed.stream()
                         .filter(constant -> word(constant).equals(text))
@@ -149,7 +149,7 @@ public final class Fields {
     }
 
     /** One of the constants, or {@code fallback} if the field is absent. */
-    public <E extends Enum<E>> E choice(String name, List<E> allowed, E fallback) {
+    public <E extends Enum<?>> E choice(String name, List<E> allowed, E fallback) {
         return has(name) ? choice(name, allowed) : fallback;
     }
 

@@ -1,11 +1,10 @@
 package dev.bourse.gateway.routing;
 
 import dev.bourse.exchange.book.MarketBook;
-import dev.bourse.exchange.order.OrderOptions;
-import dev.bourse.exchange.protocol.OrderType;
+import dev.bourse.exchange.order.NewOrder;
+import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.session.Messages;
@@ -18,7 +17,6 @@ import dev.bourse.gateway.model.Step;
 import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.Commands;
 import dev.bourse.gateway.order.CommittedAnswer;
-import dev.bourse.gateway.order.NewOrder;
 import dev.bourse.gateway.order.OrderReference;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.gateway.routing.algorithm.ParentInstruction;
@@ -106,15 +104,14 @@ final class OwnVenue implements VenueConnector {
         ParentInstruction parent = ticket.parent();
         ListedInstrument instrument = model().listed(parent.symbol());
         TimeInForce timeInForce = parent.mode() == RouteRequest.Mode.RESTING ? TimeInForce.GTD : TimeInForce.IOC;
-        long ticks = instrument.tick().count("price", ticket.child().price());
-        long lots = instrument.lot().count("quantity", ticket.child().quantity());
-        NewOrder order = new NewOrder(
-                instrument,
-                ticket.clientOrderId(),
-                new Order.Instructions(parent.buy() ? Side.BUY : Side.SELL, OrderType.LIMIT, timeInForce, false),
-                new Order.Amounts(ticks, lots, 0, 0),
-                new Order.OnArrival(true, 0, ticket.slice().deadline(), 0, SelfTradePrevention.CANCEL_RESTING),
-                OrderOptions.NONE);
+        NewOrder order = NewOrder.of(instrument.id())
+                .clientOrderId(ticket.clientOrderId())
+                .side(parent.buy() ? Side.BUY : Side.SELL)
+                .timeInForce(timeInForce)
+                .price(instrument.tick().count("price", ticket.child().price()))
+                .quantity(instrument.lot().count("quantity", ticket.child().quantity()))
+                .set(OrderField.EXPIRE_TIME, ticket.slice().deadline())
+                .build();
         return exchange.apply(commands.place(parent.owner().account(), order))
                 .map(answer -> find(ticket)
                         .map(OwnVenue::result)

@@ -12,7 +12,6 @@ import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.gateway.order.NewOrder;
 import dev.bourse.gateway.port.ParentStore;
 import dev.bourse.gateway.routing.algorithm.ParentInstruction;
 import dev.bourse.gateway.routing.algorithm.ParentOrder;
@@ -229,7 +228,7 @@ public final class RoutingCalls {
     }
 
     private ListedInstrument instrument(Fields fields) {
-        return NewOrder.instrument(fields.text("symbol", 16), exchange.model());
+        return exchange.model().tradable(fields.text("symbol", 16));
     }
 
     private long now() {

@@ -1,7 +1,7 @@
 package dev.bourse.gateway.socket;
 
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.json.Documents;
+import dev.bourse.gateway.json.OrderDocuments;
 import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.trading.CancelOnDisconnect;
 import dev.bourse.gateway.trading.EventStreams.EventSink;
@@ -108,7 +108,7 @@ public final class Client implements EventSink {
 
     @Override
     public void send(AccountEvent event) {
-        connection.send(Documents.event(event).put("type", "event"));
+        connection.send(OrderDocuments.event(event).put("type", "event"));
     }
 
     /** Sends the time and the sequence of the last event to a subscribed client. */

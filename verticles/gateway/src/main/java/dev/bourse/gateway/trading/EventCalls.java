@@ -6,7 +6,7 @@ import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.json.Documents;
+import dev.bourse.gateway.json.OrderDocuments;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.EventRing;
 import dev.bourse.gateway.order.Fields;
@@ -98,7 +98,7 @@ public final class EventCalls {
             int end = Math.min(events.size(), first + limit);
             JsonArray found = new JsonArray();
             for (int position = first; position < end; position++) {
-                found.add(Documents.event(events.get(position)));
+                found.add(OrderDocuments.event(events.get(position)));
             }
             JsonObject page = new JsonObject()
                     .put("events", found)

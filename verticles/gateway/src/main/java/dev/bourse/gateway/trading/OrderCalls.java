@@ -1,5 +1,6 @@
 package dev.bourse.gateway.trading;
 
+import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
@@ -11,15 +12,14 @@ import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.json.Documents;
-import dev.bourse.gateway.json.OptionDocuments;
+import dev.bourse.gateway.json.OrderDocuments;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.model.Step;
 import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.gateway.order.NewOrder;
+import dev.bourse.gateway.order.OrderReader;
 import dev.bourse.gateway.order.OrderReference;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.http.Reply;
@@ -70,9 +70,10 @@ public final class OrderCalls {
 
     private Future<Reply> preview(Request request) {
         int account = accounts.trading(request);
-        NewOrder order = NewOrder.of(request.body(), exchange.model(), request.connectionId());
+        ListedInstrument instrument = instrument(request.body());
+        NewOrder order = OrderReader.read(request.body(), instrument, request.connectionId());
         return exchange.submit(exchange.commands().preview(account, order))
-                .map(answer -> Reply.ok(OptionDocuments.preview(order, answer)));
+                .map(answer -> Reply.ok(OrderDocuments.preview(instrument, order.isBuy(), answer)));
     }
 
     private Future<Reply> cancelAfter(Request request) {
@@ -92,7 +93,8 @@ public final class OrderCalls {
 
     Prepared place(Request request, Fields body) {
         int account = accounts.named(request, body, FirmRight.TRADE);
-        NewOrder order = NewOrder.of(body, exchange.model(), request.connectionId());
+        ListedInstrument instrument = instrument(body);
+        NewOrder order = OrderReader.read(body, instrument, request.connectionId());
         return new Prepared(exchange.commands().place(account, order), answer -> {
             boolean duplicate = CommandOutcome.of(answer, 0)
                     .rejection()
@@ -100,7 +102,7 @@ public final class OrderCalls {
                     .isPresent();
             return duplicate
                     ? exchange.reached(answer.lastOutput()).map(reached -> repeated(account, order, answer))
-                    : created(order, answer);
+                    : created(instrument, order, answer);
         });
     }
 
@@ -112,24 +114,27 @@ public final class OrderCalls {
         Order existing = exchange.model()
                 .account(account)
                 .flatMap(found -> found.orderOfClient(order.clientOrderId()))
-                .filter(found -> found.onArrival().isKnown())
+                .filter(Order::isComplete)
                 .orElseThrow(() -> Rejections.problem(RejectReason.DUPLICATE_CLIENT_ORDER_ID));
-        if (!order.matches(existing)) {
+        if (!order.repeats(existing.placed())) {
             throw Problem.of(
                             ErrorCode.DUPLICATE_CLIENT_ORDER_ID,
                             "The account used the client order id for another order, " + existing.id())
                     .field("clientOrderId");
         }
-        return Reply.ok(Documents.answer(existing, answer.lastOutput()).put("repeated", true));
+        return Reply.ok(OrderDocuments.answer(existing, answer.lastOutput()).put("repeated", true));
     }
 
-    private Future<Reply> created(NewOrder order, CommittedAnswer answer) {
+    private Future<Reply> created(ListedInstrument instrument, NewOrder order, CommittedAnswer answer) {
         CommandOutcome outcome = CommandOutcome.of(answer, 0);
-        throwIfRejected(outcome, order.instrument(), order.isBuy());
+        throwIfRejected(outcome, instrument, order.isBuy());
         return answer.complete()
-                ? Future.succeededFuture(
-                        Reply.created(Documents.order(outcome, order.instrument(), answer.lastOutput())))
+                ? Future.succeededFuture(Reply.created(OrderDocuments.order(outcome, instrument, answer.lastOutput())))
                 : fromModel(outcome.orderId(), answer).map(Reply::created);
+    }
+
+    private ListedInstrument instrument(Fields fields) {
+        return exchange.model().tradable(fields.text("symbol", 16));
     }
 
     /** The answer comes from the read model, which also has earlier executions of the order. */
@@ -161,17 +166,14 @@ public final class OrderCalls {
             return instrument.isEmpty()
                     ? fromModel(outcome.orderId(), answer).map(Reply::ok)
                     : Future.succeededFuture(
-                            Reply.ok(Documents.cancelled(outcome, instrument.get(), answer.lastOutput())));
+                            Reply.ok(OrderDocuments.cancelled(outcome, instrument.get(), answer.lastOutput())));
         });
     }
 
     private Future<Reply> cancelOrders(Request request) {
         int account = accounts.named(request, Fields.ABSENT, FirmRight.CANCEL);
         return cancelAll(exchange.commands()
-                .cancelAll(
-                        account,
-                        NewOrder.instrument(request.parameters().text("symbol", 16), exchange.model())
-                                .id()));
+                .cancelAll(account, instrument(request.parameters()).id()));
     }
 
     private Future<Reply> cancelAll(byte[] command) {
@@ -189,7 +191,7 @@ public final class OrderCalls {
         return exchange.reached(answer.lastOutput())
                 .map(reached -> exchange.model()
                         .order(orderId)
-                        .map(order -> Documents.answer(order, answer.lastOutput()))
+                        .map(order -> OrderDocuments.answer(order, answer.lastOutput()))
                         .orElseGet(() -> new JsonObject()
                                 .put("id", String.valueOf(orderId))
                                 .put("sequence", answer.lastOutput())));

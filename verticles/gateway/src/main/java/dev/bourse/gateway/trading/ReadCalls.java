@@ -6,6 +6,7 @@ import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.Documents;
+import dev.bourse.gateway.json.OrderDocuments;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.EventRing;
@@ -66,7 +67,7 @@ public final class ReadCalls {
     private Reply order(Request request) {
         Account account = account(request);
         Order order = accounts.order(account.id(), OrderReference.of(request.parameters(), "id"));
-        return Reply.ok(Documents.order(order));
+        return Reply.ok(OrderDocuments.order(order));
     }
 
     private Reply orders(Request request) {
@@ -87,7 +88,7 @@ public final class ReadCalls {
             boolean wanted = (symbol.isEmpty() || order.instrument().symbol().equals(symbol))
                     && (filter != OrderFilter.ENDED || order.status() != Order.Status.NEW);
             if (wanted) {
-                found.add(Documents.order(order));
+                found.add(OrderDocuments.order(order));
             }
         }
         JsonObject page = new JsonObject()
@@ -118,7 +119,7 @@ public final class ReadCalls {
             AccountEvent event = ring.get(position);
             last = event.sequence();
             if (event instanceof AccountEvent.Executed executed && wanted.test(executed)) {
-                found.add(Documents.execution(executed));
+                found.add(OrderDocuments.execution(executed));
             }
         }
         JsonObject page = new JsonObject()

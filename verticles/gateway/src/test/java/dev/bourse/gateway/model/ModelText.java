@@ -1,5 +1,6 @@
 package dev.bourse.gateway.model;
 
+import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.AllocationState;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +21,7 @@ final class ModelText {
             account.orders(0)
                     .forEach(order -> lines.add(order(order)
                             + " " + order.status() + " " + order.cancelReason() + " " + order.createdMicros() + " "
-                            + order.updatedMicros() + " first " + order.placed().price() + " "
-                            + order.placed().quantity()));
+                            + order.updatedMicros() + " first " + order.placed()));
             account.positions()
                     .forEach((id, of) -> lines.add("position " + id + " " + of.bought() + " " + of.boughtValue() + " "
                             + of.sold() + " " + of.soldValue() + " " + of.fees() + " "
@@ -29,7 +29,7 @@ final class ModelText {
             account.orders(0).stream()
                     .filter(order ->
                             account.orderOfClient(order.clientOrderId()).isPresent())
-                    .forEach(order -> lines.add("client's " + order.clientOrderId() + " " + order.onArrival() + " "
+                    .forEach(order -> lines.add("client's " + order.clientOrderId() + " " + order.isComplete() + " "
                             + order.value() + " " + order.fee()));
         }
         lines.addAll(eventsAfter(model, 0));
@@ -103,9 +103,10 @@ final class ModelText {
     private static String order(Order order) {
         return order.id() + " " + order.clientOrderId() + " " + order.account() + " "
                 + order.instrument().id() + " " + order.side() + " " + order.price() + " " + order.remaining() + " "
-                + order.filled() + " " + order.held + " " + order.displayQuantity() + " " + order.postOnly() + " "
-                + order.timeInForce() + " " + order.options().parentId() + " "
-                + order.options().takeProfitPrice()
+                + order.filled() + " " + order.held + " " + order.placed().get(OrderField.DISPLAY_QUANTITY) + " "
+                + order.placed().get(OrderField.POST_ONLY) + " "
+                + order.timeInForce() + " " + order.placed().parentId() + " "
+                + order.placed().takeProfitPrice()
                 + (order.isTriggered()
                         ? " 0 0"
                         : " " + order.stopPrice() + " " + order.stopLimitPrice(order.stopPrice()));

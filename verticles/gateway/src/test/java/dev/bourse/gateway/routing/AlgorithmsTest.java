@@ -277,14 +277,11 @@ class AlgorithmsTest {
     }
 
     private long volume() {
-        return market.executions.stream()
-                        .mapToLong(each -> each.fill().quantity())
-                        .sum()
-                / 2;
+        return market.executions.stream().mapToLong(each -> each.quantity()).sum() / 2;
     }
 
     private double vwap() {
-        return market.executions.stream().mapToLong(each -> each.fill().value()).sum() / 2.0 / volume();
+        return market.executions.stream().mapToLong(each -> each.value()).sum() / 2.0 / volume();
     }
 
     /** How much worse the order's price is than a benchmark in ticks. */

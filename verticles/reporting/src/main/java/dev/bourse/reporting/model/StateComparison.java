@@ -78,13 +78,13 @@ final class StateComparison implements ExchangeStateVisitor {
         ReportedOrder order = model.orders.get(of.id());
         if (order == null) {
             order = new ReportedOrder(model.batch.time(), of.id(), of.account(), of.instrument(), buy);
-            order.type = words.of(of.type());
-            order.timeInForce = words.of(of.timeInForce());
+            order.type = words.of(of.terms().type());
+            order.timeInForce = words.of(of.terms().timeInForce());
             model.orders.put(of.id(), order);
         }
         prices.remove(order);
-        order.type = of.options().isOco() ? EnumWords.OCO : order.type;
-        long stopPrice = Math.max(of.stopPrice(), of.options().ocoStopPrice());
+        order.type = of.terms().isOco() ? EnumWords.OCO : order.type;
+        long stopPrice = of.terms().triggerPrice();
         order.change(of.price(), stopPrice, of.filled() + of.remaining());
         order.filled = of.filled();
         if (!of.waits()) {

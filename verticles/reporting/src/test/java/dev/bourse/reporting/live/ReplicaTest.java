@@ -114,7 +114,7 @@ class ReplicaTest {
         }
         assertThat(replica.turnover(true)).isEqualTo(rows);
         UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
-        int length = new CommandWriter(buffer).market().endDay(1);
+        int length = new CommandWriter(buffer).endDay(1);
         core.apply(buffer, 0, length, now, replica::onOutput);
         assertThat(replica.turnover(true))
                 .allSatisfy(row -> assertThat(row.trades()).isZero());

@@ -8,8 +8,9 @@ import dev.bourse.exchange.matching.OrderType;
 import dev.bourse.exchange.matching.Phase;
 import dev.bourse.exchange.matching.SelfTradePrevention;
 import dev.bourse.exchange.matching.TimeInForce;
-import dev.bourse.exchange.order.OptionFields;
+import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.order.OrderIntent;
+import dev.bourse.exchange.order.OrderOptions;
 
 /**
  * Lets contingent orders follow the trades of a command, after the book has finished and triggered its own stop orders.
@@ -96,8 +97,8 @@ final class Contingencies {
 
     private void switchLegs(CoreInstrument instrument, ContingentOrder order) {
         instrument.book.find(order.id, terms);
-        long stopPrice = order.options.ocoStopPrice;
-        long limit = order.options.ocoLimitPrice;
+        long stopPrice = order.options.ocoStopPrice();
+        long limit = order.options.ocoLimitPrice();
         state.contingent.triggered(instrument, state.orders.find(order.id));
         announceChange(0, 0);
         instrument.book.automatic().trigger(order.id, stopPrice, limit);
@@ -129,25 +130,25 @@ final class Contingencies {
             return;
         }
         state.contingent.protectFirst(exitId);
-        OptionFields options = state.contingent.get(open).options;
-        announceChange(lots, options.isOco() ? options.ocoStopPrice : terms.stopPrice);
+        OrderOptions options = state.contingent.get(open).options;
+        announceChange(lots, options.isOco() ? options.ocoStopPrice() : terms.stopPrice);
         instrument.book.automatic().increase(exitId, lots);
     }
 
     /** Risk limits do not apply, because the order only sells what was just bought. */
     private void placeExit(CoreInstrument instrument, ContingentOrder bracket) {
-        OptionFields prices = bracket.options;
-        boolean rests = prices.takeProfitPrice != 0;
+        OrderOptions prices = bracket.options;
+        boolean rests = prices.takeProfitPrice() != 0;
         exit.accountId = bracket.accountId;
         exit.instrumentId = instrument.id;
         exit.quantity = bracket.unprotected;
-        exit.price = rests ? prices.takeProfitPrice : prices.stopLossLimitPrice;
-        exit.stopPrice = rests ? 0 : prices.stopLossPrice;
+        exit.price = rests ? prices.takeProfitPrice() : prices.stopLossLimitPrice();
+        exit.stopPrice = rests ? 0 : prices.stopLossPrice();
         exit.type = rests ? OrderType.LIMIT : exit.price == 0 ? OrderType.STOP : OrderType.STOP_LIMIT;
         exit.timeInForce = exit.type == OrderType.STOP ? TimeInForce.IOC : TimeInForce.GTC;
-        exit.options.ocoStopPrice = rests ? prices.stopLossPrice : 0;
-        exit.options.ocoLimitPrice = rests ? prices.stopLossLimitPrice : 0;
-        exit.options.parentId = bracket.id;
+        exit.options.set(OrderField.OCO_STOP_PRICE, rests ? prices.stopLossPrice() : 0);
+        exit.options.set(OrderField.OCO_LIMIT_PRICE, rests ? prices.stopLossLimitPrice() : 0);
+        exit.options.set(OrderField.PARENT_ID, bracket.id);
         noClientId.setAccount(exit.accountId);
 
         long exitId = state.orders.nextOrderId();

@@ -1,10 +1,10 @@
 package dev.bourse.exchange.core;
 
-import dev.bourse.exchange.order.OptionFields;
+import dev.bourse.exchange.order.MutableOptions;
 
 /** The options of an open order, and their state. The id is that of the order. Reusable object. */
 final class ContingentOrder extends DueQueue.Entry {
-    final OptionFields options = new OptionFields();
+    final MutableOptions options = new MutableOptions();
     int accountId;
     boolean buy;
     /** The latest exit order of a bracket, which may have ended, or 0. */

@@ -1,6 +1,7 @@
 package dev.bourse.exchange.core;
 
-import dev.bourse.exchange.order.OptionFields;
+import dev.bourse.exchange.order.MutableOptions;
+import dev.bourse.exchange.order.OrderField;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -32,7 +33,7 @@ final class ContingentOrders {
         return Objects.requireNonNull(byNumber.get(number));
     }
 
-    void accepted(CoreInstrument instrument, int number, OptionFields options) {
+    void accepted(CoreInstrument instrument, int number, MutableOptions options) {
         ContingentOrder order = add(instrument, number);
         order.options.set(options);
         if (options.isOco()) {
@@ -56,8 +57,8 @@ final class ContingentOrders {
     void replaced(CoreInstrument instrument, int number, long stopPrice) {
         ContingentOrder order = get(number);
         if (order.options.isOco()) {
-            order.options.ocoLimitPrice = order.options.ocoLimitAt(stopPrice);
-            order.options.ocoStopPrice = stopPrice;
+            order.options.set(OrderField.OCO_LIMIT_PRICE, order.options.ocoLimitAt(stopPrice));
+            order.options.set(OrderField.OCO_STOP_PRICE, stopPrice);
             instrument.triggers().awaitStop(order);
         }
     }
@@ -66,10 +67,10 @@ final class ContingentOrders {
     void triggered(CoreInstrument instrument, int number) {
         ContingentOrder order = get(number);
         instrument.triggers().queueOf(order).remove(order);
-        order.options.ocoStopPrice = 0;
-        order.options.ocoLimitPrice = 0;
-        order.options.trailingDistance = 0;
-        order.options.trailingBps = 0;
+        order.options.set(OrderField.OCO_STOP_PRICE, 0);
+        order.options.set(OrderField.OCO_LIMIT_PRICE, 0);
+        order.options.set(OrderField.TRAILING_DISTANCE, 0);
+        order.options.set(OrderField.TRAILING_BPS, 0);
     }
 
     void ended(CoreInstrument instrument, int number) {
@@ -106,7 +107,7 @@ final class ContingentOrders {
         snapshot.objects("orders with options", numbers, int.class, number -> number, number -> number, number -> {
             CoreInstrument instrument = instruments.get(records.instrumentId(number));
             ContingentOrder order = snapshot.isLoading() ? add(instrument, number) : get(number);
-            order.options.set(order.options.build().transfer(snapshot));
+            order.options.transfer(snapshot);
             order.exitId = snapshot.number("exit order", order.exitId);
             if (order.options.isOco() || order.options.isTrailing()) {
                 long price = snapshot.number("awaited price", order.key);

@@ -4,7 +4,8 @@ import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderImage;
 import dev.bourse.exchange.matching.Side;
-import dev.bourse.exchange.order.OrderOptions;
+import dev.bourse.exchange.order.NewOrder;
+import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.TimeInForce;
@@ -152,26 +153,29 @@ final class CoreExchangeState implements ExchangeState {
         int number = image.user;
         OrderRecords orders = state.orders;
         int id = orders.clientOrderId(number);
-        ExchangeOrder.Builder order = new ExchangeOrder.Builder();
-        order.id = orders.orderId(number);
-        order.clientOrderId = id == ClientIds.NONE ? "" : state.clientOrderIds.text(id);
-        order.account = orders.accountId(number);
-        order.instrument = orders.instrumentId(number);
-        order.side =
-                orders.isBuy(number) ? dev.bourse.exchange.protocol.Side.BUY : dev.bourse.exchange.protocol.Side.SELL;
-        order.type = OrderType.get((short) image.type.code());
-        order.timeInForce = timeInForce(number, image);
-        order.price = orders.price(number);
-        order.stopPrice = image.stopPrice;
-        order.displayQuantity = image.displayQuantity;
-        order.displayed = image.displayed;
-        order.hidden = image.hidden;
-        order.filled = image.filled;
-        order.held = orders.held(number);
-        order.postOnly = image.postOnly;
-        order.options =
-                orders.hasOptions(number) ? state.contingent.get(number).options.build() : OrderOptions.NONE;
-        return order.build();
+        NewOrder.Builder terms = NewOrder.of(orders.instrumentId(number))
+                .clientOrderId(id == ClientIds.NONE ? "" : state.clientOrderIds.text(id))
+                .side(
+                        orders.isBuy(number)
+                                ? dev.bourse.exchange.protocol.Side.BUY
+                                : dev.bourse.exchange.protocol.Side.SELL)
+                .type(OrderType.get((short) image.type.code()))
+                .timeInForce(timeInForce(number, image))
+                .price(orders.price(number))
+                .quantity(image.filled + image.displayed + image.hidden)
+                .set(OrderField.STOP_PRICE, image.stopPrice)
+                .set(OrderField.DISPLAY_QUANTITY, image.displayQuantity)
+                .set(OrderField.POST_ONLY, image.postOnly ? 1 : 0);
+        if (orders.hasOptions(number)) {
+            terms.options(state.contingent.get(number).options);
+        }
+        return new ExchangeOrder(
+                orders.orderId(number),
+                orders.accountId(number),
+                terms.build(),
+                image.displayed,
+                image.hidden,
+                orders.held(number));
     }
 
     /**

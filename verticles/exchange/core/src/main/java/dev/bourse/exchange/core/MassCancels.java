@@ -150,6 +150,7 @@ final class MassCancels {
 
     private boolean belongsTo(int order, long connectionId) {
         return connectionId == CancelTimers.WHOLE_ACCOUNT
-                || (orders.hasOptions(order) && state.contingent.get(order).options.connectionId == connectionId);
+                || (orders.hasOptions(order)
+                        && state.contingent.get(order).options.connectionId() == connectionId);
     }
 }

@@ -4,8 +4,8 @@ import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.SweepEstimate;
-import dev.bourse.exchange.order.OptionFields;
 import dev.bourse.exchange.order.OrderIntent;
+import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.risk.FieldChecks;
 import dev.bourse.exchange.risk.PriceChecks;
@@ -24,8 +24,8 @@ final class OptionAdmission {
 
     /** Completes the order and its request. Returns the reason for a rejection, or NULL_VAL. */
     RejectReason complete(OrderIntent order, CoreInstrument instrument, OrderRequest request) {
-        OptionFields options = order.options;
-        if (options.connectionId != 0 && !state.cancelTimers.isRunning(order.accountId, options.connectionId)) {
+        OrderOptions options = order.options;
+        if (options.connectionId() != 0 && !state.cancelTimers.isRunning(order.accountId, options.connectionId())) {
             return RejectReason.CONNECTION_EXPIRED;
         }
         RejectReason reason = FieldChecks.checkOptions(order);
@@ -38,7 +38,7 @@ final class OptionAdmission {
             request.stopPrice = order.stopPrice;
         }
         reason = PriceChecks.checkWithOptions(instrument.book, order);
-        if (reason == RejectReason.NULL_VAL && options.amount != 0) {
+        if (reason == RejectReason.NULL_VAL && options.amount() != 0) {
             order.quantity = lotsForAmount(order, instrument, request);
             request.quantity = order.quantity;
             reason = order.quantity == 0 ? RejectReason.INVALID_ORDER_AMOUNT : reason;
@@ -51,7 +51,7 @@ final class OptionAdmission {
      * book, and an order that cannot trade anyway must not reveal iceberg orders.
      */
     static RejectReason checkExit(OrderIntent order, CoreInstrument instrument) {
-        long limit = Math.max(order.options.takeProfitPrice, order.options.stopLossLimitPrice);
+        long limit = Math.max(order.options.takeProfitPrice(), order.options.stopLossLimitPrice());
         return instrument.value(limit, order.quantity) == Money.OVERFLOW
                 ? RejectReason.VALUE_OVERFLOW
                 : RejectReason.NULL_VAL;
@@ -59,7 +59,7 @@ final class OptionAdmission {
 
     /** A buy costs at most the amount with its fee. A sell is worth at most the amount at its price, without fee. */
     private long lotsForAmount(OrderIntent order, CoreInstrument instrument, OrderRequest request) {
-        long amount = order.options.amount;
+        long amount = order.options.amount();
         long value = order.buy ? Money.withoutFee(amount, instrument.highestFeeBps(order.hasPrice())) : amount;
         long ticks = value / instrument.tickQuoteUnits;
         if (order.isMarket()) {

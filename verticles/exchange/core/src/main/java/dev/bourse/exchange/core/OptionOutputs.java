@@ -1,6 +1,6 @@
 package dev.bourse.exchange.core;
 
-import dev.bourse.exchange.order.OptionFields;
+import dev.bourse.exchange.order.MutableOptions;
 import dev.bourse.exchange.protocol.CancelTimerSetEncoder;
 import dev.bourse.exchange.protocol.FillPreviewedEncoder;
 import dev.bourse.exchange.protocol.OrderOptionsSetEncoder;
@@ -18,7 +18,7 @@ final class OptionOutputs {
         this.numbering = numbering;
     }
 
-    void optionsSet(long orderId, OptionFields options) {
+    void optionsSet(long orderId, MutableOptions options) {
         orderOptionsSet
                 .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
                 .outputNumber(numbering.next())

@@ -95,7 +95,9 @@ final class OrderMoney {
 
     /** The legs of a one-cancels-other order share the amount that the more expensive one needs. */
     private long highestPrice(int order, long price) {
-        return orders.hasOptions(order) ? Math.max(price, contingent.get(order).options.ocoLimitPrice) : price;
+        return orders.hasOptions(order)
+                ? Math.max(price, contingent.get(order).options.ocoLimitPrice())
+                : price;
     }
 
     private int highestBps(int order) {

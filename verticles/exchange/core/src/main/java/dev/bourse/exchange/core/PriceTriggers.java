@@ -46,7 +46,7 @@ final class PriceTriggers {
 
     /** Lets a one-cancels-other order wait for its stop price. */
     void awaitStop(ContingentOrder order) {
-        long stopPrice = order.options.ocoStopPrice;
+        long stopPrice = order.options.ocoStopPrice();
         queueOf(order).put(order, order.buy ? stopPrice : -stopPrice);
     }
 

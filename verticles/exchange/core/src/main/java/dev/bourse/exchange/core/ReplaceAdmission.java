@@ -4,7 +4,7 @@ import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.OrderTerms;
 import dev.bourse.exchange.matching.OrderType;
-import dev.bourse.exchange.order.OptionFields;
+import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.ReplaceOrderDecoder;
 import dev.bourse.exchange.risk.PriceChecks;
@@ -68,9 +68,9 @@ final class ReplaceAdmission {
 
     private RejectReason checkWithOptions(
             ReplaceOrderDecoder command, CoreInstrument instrument, int order, OrderTerms terms) {
-        OptionFields options = state.contingent.get(order).options;
+        OrderOptions options = state.contingent.get(order).options;
         if (options.isOco()) {
-            terms.stopPrice = options.ocoStopPrice;
+            terms.stopPrice = options.ocoStopPrice();
         }
         RejectReason reason = checkFields(command, terms);
         if (reason != RejectReason.NULL_VAL) {

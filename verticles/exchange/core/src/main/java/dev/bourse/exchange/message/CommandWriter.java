@@ -1,5 +1,6 @@
 package dev.bourse.exchange.message;
 
+import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.AddAssetEncoder;
 import dev.bourse.exchange.protocol.AddInstrumentEncoder;
 import dev.bourse.exchange.protocol.AllocateEncoder;
@@ -214,6 +215,9 @@ public final class CommandWriter {
     /**
      * Writes a place command without a client order id and returns its encoder, so that the caller can set more fields.
      * Optional fields have no value and the others are 0, which is a GTC limit buy. The length is {@link #PLACE}.
+     *
+     * <p>This is for generators of load, which must not allocate, and for tests, which also write wrong commands. The
+     * order of a client is a {@link NewOrder}.
      */
     public PlaceOrderEncoder place(long correlationId, int accountId, int instrumentId) {
         buffer.setMemory(0, PLACE, (byte) 0);

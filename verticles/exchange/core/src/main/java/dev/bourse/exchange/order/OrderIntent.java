@@ -37,7 +37,7 @@ public final class OrderIntent {
     /** Whether {@link #options} apply. If not, they are all 0. */
     public boolean hasOptions;
 
-    public final OptionFields options = new OptionFields();
+    public final MutableOptions options = new MutableOptions();
 
     /** Reads a command. Returns false if an enumeration has an unknown code. */
     public boolean read(PlaceOrderDecoder command) {
@@ -112,11 +112,11 @@ public final class OrderIntent {
 
     /** Returns the highest limit that the order can get, from which the held amount of a buy is calculated. */
     public long highestPrice() {
-        return hasOptions ? Math.max(price, options.ocoLimitPrice) : price;
+        return hasOptions ? Math.max(price, options.ocoLimitPrice()) : price;
     }
 
     /** Returns whether the core placed the order to sell what a bracket order has bought. */
     public boolean isExit() {
-        return hasOptions && options.parentId != 0;
+        return hasOptions && options.parentId() != 0;
     }
 }

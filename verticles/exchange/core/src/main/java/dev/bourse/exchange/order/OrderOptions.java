@@ -1,85 +1,75 @@
 package dev.bourse.exchange.order;
 
-import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
-import dev.bourse.exchange.protocol.PlaceOrderWithOptionsEncoder;
-import dev.bourse.market.snapshot.Snapshot;
+import dev.bourse.exchange.account.Money;
 
 /**
- * The options of an order. An option of 0 is not used.
- *
- * @param amount amount in quote units from which the core calculates the quantity
- * @param ocoStopPrice one-cancels-other: stop price in ticks at which the stop leg replaces the limit leg
- * @param ocoLimitPrice one-cancels-other: limit of the stop leg in ticks. A buy needs it
- * @param trailingDistance trailing stop: distance from the best traded price in ticks
- * @param trailingBps trailing stop: distance from the best traded price in basis points
- * @param takeProfitPrice bracket: limit of the exit order in ticks
- * @param stopLossPrice bracket: stop price of the exit order in ticks
- * @param stopLossLimitPrice bracket: limit of the exit order after its stop price in ticks
- * @param connectionId connection whose cancel timer cancels the order
- * @param parentId for an exit order, the id of its bracket order
+ * The options of an order, and what follows from them. {@link OrderField} has their units. An option of 0 is unused.
  */
-public record OrderOptions(
-        long amount,
-        long ocoStopPrice,
-        long ocoLimitPrice,
-        long trailingDistance,
-        long trailingBps,
-        long takeProfitPrice,
-        long stopLossPrice,
-        long stopLossLimitPrice,
-        long connectionId,
-        long parentId) {
-    /** The options of a plain order. */
-    public static final OrderOptions NONE = builder().build();
+public interface OrderOptions {
+    /** Returns the value of an option. */
+    long get(OrderField field);
 
-    /** Starts with no option set: {@code OrderOptions.builder().trailingBps(50).build()}. */
-    public static OptionFields builder() {
-        return new OptionFields();
+    default long amount() {
+        return get(OrderField.AMOUNT);
     }
 
-    /** Returns the options in an output. */
-    public static OrderOptions of(OrderOptionsSetDecoder event) {
-        return builder()
-                .amount(event.amount())
-                .ocoStopPrice(event.ocoStopPrice())
-                .ocoLimitPrice(event.ocoLimitPrice())
-                .trailingDistance(event.trailingDistance())
-                .trailingBps(event.trailingBps())
-                .takeProfitPrice(event.takeProfitPrice())
-                .stopLossPrice(event.stopLossPrice())
-                .stopLossLimitPrice(event.stopLossLimitPrice())
-                .connectionId(event.connectionId())
-                .parentId(event.parentId())
-                .build();
+    default long ocoStopPrice() {
+        return get(OrderField.OCO_STOP_PRICE);
     }
 
-    /** Returns the same options for another connection, or with 0 for none. */
-    public OrderOptions withConnection(long id) {
-        OptionFields fields = builder();
-        fields.set(this);
-        return fields.connectionId(id).build();
+    default long ocoLimitPrice() {
+        return get(OrderField.OCO_LIMIT_PRICE);
     }
 
-    /** Writes the options into a command. Only the core sets a parent. */
-    public void write(PlaceOrderWithOptionsEncoder command) {
-        command.amount(amount)
-                .ocoStopPrice(ocoStopPrice)
-                .ocoLimitPrice(ocoLimitPrice)
-                .trailingDistance(trailingDistance)
-                .trailingBps(trailingBps)
-                .takeProfitPrice(takeProfitPrice)
-                .stopLossPrice(stopLossPrice)
-                .stopLossLimitPrice(stopLossLimitPrice)
-                .connectionId(connectionId);
+    default long trailingDistance() {
+        return get(OrderField.TRAILING_DISTANCE);
     }
 
-    /** Returns whether the order is one-cancels-other. */
-    public boolean isOco() {
-        return ocoStopPrice != 0;
+    default long trailingBps() {
+        return get(OrderField.TRAILING_BPS);
     }
 
-    /** Saves these options, or returns loaded ones. Those of a plain order take one number. */
-    public OrderOptions transfer(Snapshot snapshot) {
-        return snapshot.flag("plain order", equals(NONE)) ? NONE : snapshot.value("options", this);
+    default long takeProfitPrice() {
+        return get(OrderField.TAKE_PROFIT_PRICE);
+    }
+
+    default long stopLossPrice() {
+        return get(OrderField.STOP_LOSS_PRICE);
+    }
+
+    default long stopLossLimitPrice() {
+        return get(OrderField.STOP_LOSS_LIMIT_PRICE);
+    }
+
+    default long connectionId() {
+        return get(OrderField.CONNECTION_ID);
+    }
+
+    default long parentId() {
+        return get(OrderField.PARENT_ID);
+    }
+
+    default boolean isOco() {
+        return ocoStopPrice() != 0;
+    }
+
+    default boolean isTrailing() {
+        return (trailingDistance() | trailingBps()) != 0;
+    }
+
+    default boolean isBracket() {
+        return (takeProfitPrice() | stopLossPrice() | stopLossLimitPrice()) != 0;
+    }
+
+    /** Returns the stop price that trails a traded price. Basis points are rounded down, but to at least one tick. */
+    default long trailingStop(boolean buy, long tradedPrice) {
+        long distance =
+                trailingBps() == 0 ? trailingDistance() : Math.max(1, Money.fee(tradedPrice, (int) trailingBps()));
+        return buy ? tradedPrice + distance : tradedPrice - distance;
+    }
+
+    /** Returns the limit of the stop leg for another stop price, from which it keeps its distance, or 0 for none. */
+    default long ocoLimitAt(long stopPrice) {
+        return ocoLimitPrice() == 0 ? 0 : ocoLimitPrice() + (stopPrice - ocoStopPrice());
     }
 }

@@ -1,6 +1,7 @@
 /**
- * A new order as the client asked for it, with its options. A place command flows in, and reusable objects with its
- * fields flow out. The package {@code risk} checks them, and {@code core} executes them.
+ * An order as its client asks for it. {@code OrderField} lists its attributes, and every door fills a {@code NewOrder},
+ * which writes the command. The core reads that command into the reusable {@code OrderIntent}, which the package
+ * {@code risk} checks and {@code core} executes.
  */
 @NullMarked
 package dev.bourse.exchange.order;

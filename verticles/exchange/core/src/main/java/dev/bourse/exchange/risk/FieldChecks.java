@@ -4,8 +4,8 @@ import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.OrderType;
 import dev.bourse.exchange.matching.TimeInForce;
-import dev.bourse.exchange.order.OptionFields;
 import dev.bourse.exchange.order.OrderIntent;
+import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.RejectReason;
 
 /** Checks whether the fields of a new order are valid together, independent of the state of the exchange. */
@@ -31,12 +31,12 @@ public final class FieldChecks {
 
     /** Returns why an order of this kind cannot have its options, or NULL_VAL. */
     public static RejectReason checkOptions(OrderIntent order) {
-        OptionFields options = order.options;
-        if (options.amount != 0 && !isAmountValid(order)) {
+        OrderOptions options = order.options;
+        if (options.amount() != 0 && !isAmountValid(order)) {
             return RejectReason.INVALID_ORDER_AMOUNT;
         }
         // The quantity comes from the book, so a comparison with it would reveal iceberg orders.
-        if (options.amount != 0 && order.isMarket() && order.minimumQuantity != 0) {
+        if (options.amount() != 0 && order.isMarket() && order.minimumQuantity != 0) {
             return RejectReason.INVALID_MINIMUM_QUANTITY;
         }
         if (options.isOco()
@@ -53,13 +53,18 @@ public final class FieldChecks {
 
     private static boolean isAmountValid(OrderIntent order) {
         boolean needsQuantity = order.isBudget() || (order.isMarket() && order.timeInForce == TimeInForce.FOK);
-        return order.options.amount > 0 && order.options.amount <= Money.MAX && order.quantity == 0 && !needsQuantity;
+        return order.options.amount() > 0
+                && order.options.amount() <= Money.MAX
+                && order.quantity == 0
+                && !needsQuantity;
     }
 
-    private static boolean isTrailValid(OptionFields options) {
-        return options.trailingBps == 0
-                ? options.trailingDistance > 0 && options.trailingDistance < Money.MAX
-                : options.trailingDistance == 0 && options.trailingBps > 0 && options.trailingBps <= MAX_TRAILING_BPS;
+    private static boolean isTrailValid(OrderOptions options) {
+        return options.trailingBps() == 0
+                ? options.trailingDistance() > 0 && options.trailingDistance() < Money.MAX
+                : options.trailingDistance() == 0
+                        && options.trailingBps() > 0
+                        && options.trailingBps() <= MAX_TRAILING_BPS;
     }
 
     private static RejectReason checkRare(OrderIntent order, long timestampMicros) {

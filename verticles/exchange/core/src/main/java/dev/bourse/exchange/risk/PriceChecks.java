@@ -4,8 +4,8 @@ import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderTerms;
 import dev.bourse.exchange.matching.OrderType;
 import dev.bourse.exchange.matching.Side;
-import dev.bourse.exchange.order.OptionFields;
 import dev.bourse.exchange.order.OrderIntent;
+import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.ReplaceOrderDecoder;
 
@@ -39,9 +39,9 @@ public final class PriceChecks {
         if (!isStopValid(order)) {
             return RejectReason.INVALID_STOP_PRICE;
         }
-        OptionFields options = order.options;
+        OrderOptions options = order.options;
         return checkOptions(
-                book, order.buy, order.price, options.isOco() ? options.ocoStopPrice : order.stopPrice, options);
+                book, order.buy, order.price, options.isOco() ? options.ocoStopPrice() : order.stopPrice, options);
     }
 
     /** Returns why an open order cannot get the prices of a replace command, or NULL_VAL. */
@@ -75,11 +75,11 @@ public final class PriceChecks {
      * @param stopPrice stop price of a stop order, or of the stop leg of a one-cancels-other order
      */
     public static RejectReason checkOptions(
-            OrderBook book, boolean buy, long price, long stopPrice, OptionFields options) {
+            OrderBook book, boolean buy, long price, long stopPrice, OrderOptions options) {
         if (options.isOco()) {
             return checkOco(book, buy, price, stopPrice, options);
         }
-        if (options.ocoLimitPrice != 0) {
+        if (options.ocoLimitPrice() != 0) {
             return RejectReason.INVALID_STOP_LIMIT_PRICE;
         }
         long entry =
@@ -90,21 +90,22 @@ public final class PriceChecks {
     }
 
     private static RejectReason checkOco(
-            OrderBook book, boolean buy, long price, long stopPrice, OptionFields options) {
+            OrderBook book, boolean buy, long price, long stopPrice, OrderOptions options) {
         long last = book.lastPrice() == OrderBook.NO_PRICE ? price : book.lastPrice();
         if (stopPrice < 1 || (buy ? stopPrice <= Math.max(price, last) : stopPrice >= Math.min(price, last))) {
             return RejectReason.INVALID_OCO;
         }
         long limit = options.ocoLimitAt(stopPrice);
-        boolean valid = options.ocoLimitPrice == 0 ? !buy : limit > 0 && !isOutsideCollar(book, buy, limit, stopPrice);
+        boolean valid =
+                options.ocoLimitPrice() == 0 ? !buy : limit > 0 && !isOutsideCollar(book, buy, limit, stopPrice);
         return valid ? RejectReason.NULL_VAL : RejectReason.INVALID_STOP_LIMIT_PRICE;
     }
 
     /** @param entry expected price of the buy, or {@link OrderBook#NO_PRICE} */
-    private static boolean isBracketValid(OrderBook book, long entry, OptionFields options) {
-        long profit = options.takeProfitPrice == 0 ? Long.MAX_VALUE : options.takeProfitPrice;
-        long loss = options.stopLossPrice;
-        long limit = options.stopLossLimitPrice;
+    private static boolean isBracketValid(OrderBook book, long entry, OrderOptions options) {
+        long profit = options.takeProfitPrice() == 0 ? Long.MAX_VALUE : options.takeProfitPrice();
+        long loss = options.stopLossPrice();
+        long limit = options.stopLossLimitPrice();
         boolean ordered = entry == OrderBook.NO_PRICE ? loss < profit : loss < entry && entry < profit;
         return ordered
                 && loss >= 0

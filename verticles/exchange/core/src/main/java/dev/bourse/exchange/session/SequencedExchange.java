@@ -41,7 +41,7 @@ public final class SequencedExchange {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandBatchDecoder batch = new CommandBatchDecoder();
     private final UnsafeBuffer tick = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
-    private final int tickLength = new CommandWriter(tick).market().tick(0);
+    private final int tickLength = new CommandWriter(tick).tick(0);
     /** Created once, because every evaluation of a method reference creates an object. */
     private final OutputConsumer answeredOutput = this::onOutput;
 

@@ -2,7 +2,7 @@ package dev.bourse.exchange.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.exchange.order.OrderOptions;
+import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
@@ -24,7 +24,7 @@ import java.util.Objects;
 /** A naive model of contingent orders that only follows the outputs. It shows each trade to each order. */
 final class ContingentModel implements OutputListener {
     private static final class Order {
-        OrderOptions options = OrderOptions.NONE;
+        NewOrder options = NewOrder.of(0).build();
         int instrument;
         /** 1 for a sell and -1 for a buy. All prices are multiplied by it, so a higher one is always better. */
         int sign;
@@ -110,7 +110,7 @@ final class ContingentModel implements OutputListener {
     @Override
     public void onOrderOptionsSet(OrderOptionsSetDecoder event) {
         Order order = Objects.requireNonNull(orders.get(event.orderId()));
-        order.options = OrderOptions.of(event);
+        order.options = order.options.with(event);
         order.stop += order.sign * event.ocoStopPrice();
         order.waits = order.stop != 0;
         if (event.parentId() != 0) {

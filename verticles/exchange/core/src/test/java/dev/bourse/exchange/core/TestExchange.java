@@ -145,7 +145,7 @@ final class TestExchange {
         core.view().exchangeState().visit(new ExchangeStateVisitor() {
             @Override
             public void order(ExchangeOrder order) {
-                long stop = order.stopPrice() + order.options().ocoStopPrice();
+                long stop = order.terms().triggerPrice();
                 if (order.account() == account) {
                     open.put(
                             order.id(),

@@ -267,7 +267,7 @@ class SequencedExchangeTest implements SequencedExchange.Listener {
 
     private static byte[] asset(int id) {
         UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
-        byte[] command = new byte[new CommandWriter(buffer).market().addAsset(id, id, 0, "A")];
+        byte[] command = new byte[new CommandWriter(buffer).addAsset(id, id, 0, "A")];
         buffer.getBytes(0, command);
         return command;
     }

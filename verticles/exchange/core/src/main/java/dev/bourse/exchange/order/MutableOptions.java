@@ -1,0 +1,52 @@
+package dev.bourse.exchange.order;
+
+import dev.bourse.exchange.protocol.OrderOptionsSetEncoder;
+import dev.bourse.exchange.protocol.PlaceOrderWithOptionsDecoder;
+import dev.bourse.market.snapshot.Snapshot;
+import java.util.Arrays;
+
+/** The options of an order inside the core, which reuses the object so that it allocates nothing. */
+@SuppressWarnings("EnumOrdinal") // The ordinal of a field is the index of its value.
+public final class MutableOptions implements OrderOptions {
+    private static final int FIRST = OrderField.PLAIN.length;
+
+    private final long[] values = new long[OrderField.OPTIONS.length];
+
+    @Override
+    public long get(OrderField option) {
+        return values[option.ordinal() - FIRST];
+    }
+
+    /** Sets one option. */
+    public void set(OrderField option, long value) {
+        values[option.ordinal() - FIRST] = value;
+    }
+
+    /** Copies other options. */
+    public void set(MutableOptions other) {
+        System.arraycopy(other.values, 0, values, 0, values.length);
+    }
+
+    /** Reads the options of a command. */
+    public void read(PlaceOrderWithOptionsDecoder command) {
+        for (OrderField option : OrderField.OPTIONS) {
+            set(option, option.readCommand(command.buffer(), command.offset()));
+        }
+    }
+
+    /** Writes the options into an output. */
+    public void write(OrderOptionsSetEncoder event) {
+        for (OrderField option : OrderField.OPTIONS) {
+            option.writeOutput(event.buffer(), event.offset(), get(option));
+        }
+    }
+
+    /** Saves or loads the options. */
+    public void transfer(Snapshot snapshot) {
+        if (snapshot.flag("plain order", Arrays.stream(values).allMatch(value -> value == 0))) {
+            Arrays.fill(values, 0);
+        } else {
+            snapshot.numbers("options", values, 0, values.length);
+        }
+    }
+}

@@ -1,0 +1,261 @@
+package dev.bourse.exchange.order;
+
+import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.MessageHeaderEncoder;
+import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
+import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
+import dev.bourse.exchange.protocol.OrderType;
+import dev.bourse.exchange.protocol.PlaceOrderDecoder;
+import dev.bourse.exchange.protocol.PlaceOrderEncoder;
+import dev.bourse.exchange.protocol.PlaceOrderWithOptionsEncoder;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.TimeInForce;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An order as it is placed: its instrument, its client order id, and a value for each {@link OrderField}. Every door
+ * fills one, only it writes the command, and the readers of the outputs get it back. Immutable.
+ *
+ * <pre>
+ * NewOrder.of(instrumentId).side(Side.SELL).price(ticks).quantity(lots).set(OrderField.MINIMUM_QUANTITY, 5).build()
+ * </pre>
+ *
+ * <p>The core checks whether the fields fit together, this class does not.
+ *
+ * @param clientOrderId empty if there is none
+ * @param values by the ordinal of their field
+ */
+@SuppressWarnings({"EnumOrdinal", "ArrayRecordComponent"}) // The array is copied, and compared by its content.
+public record NewOrder(int instrumentId, String clientOrderId, long[] values) implements OrderOptions {
+    private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
+    private static final int PLAIN = OrderField.PLAIN.length;
+
+    /** Prefer the {@link Builder}. */
+    public NewOrder {
+        // A plain order has no room for options, because a gateway stores many orders.
+        int length = values.length;
+        while (length > PLAIN && values[length - 1] == 0) {
+            length--;
+        }
+        values = Arrays.copyOf(values, length);
+    }
+
+    @Override
+    public long[] values() {
+        return values.clone();
+    }
+
+    /** Starts a limit order to buy that is good until cancelled, and cancels a resting order of its own account. */
+    public static Builder of(int instrumentId) {
+        return new Builder(instrumentId);
+    }
+
+    /** Returns the order that an output has accepted, without its options. */
+    public static NewOrder of(OrderAcceptedDecoder event) {
+        long[] values = new long[PLAIN];
+        for (OrderField field : OrderField.PLAIN) {
+            values[field.ordinal()] = field.readOutput(event.buffer(), event.offset());
+        }
+        return new NewOrder(event.instrumentId(), event.clientOrderId(), values);
+    }
+
+    /** Returns the order in a command that {@link #command} or {@link #dryRun} has written. */
+    public static NewOrder ofCommand(byte[] command) {
+        UnsafeBuffer buffer = new UnsafeBuffer(command);
+        PlaceOrderDecoder plain = new PlaceOrderDecoder()
+                .wrap(buffer, HEADER, PlaceOrderDecoder.BLOCK_LENGTH, PlaceOrderDecoder.SCHEMA_VERSION);
+        Builder order = of(plain.instrumentId()).clientOrderId(plain.clientOrderId());
+        boolean hasOptions = command.length > HEADER + PlaceOrderDecoder.BLOCK_LENGTH;
+        for (OrderField field : hasOptions ? OrderField.values() : OrderField.PLAIN) {
+            order.set(field, field.readCommand(buffer, HEADER));
+        }
+        return order.build();
+    }
+
+    /** Returns this order with the options of the output that follows its acceptance. */
+    public NewOrder with(OrderOptionsSetDecoder event) {
+        Builder order = of(instrumentId).clientOrderId(clientOrderId);
+        System.arraycopy(values, 0, order.values, 0, PLAIN);
+        for (OrderField option : OrderField.OPTIONS) {
+            order.set(option, option.readOutput(event.buffer(), event.offset()));
+        }
+        return order.build();
+    }
+
+    /** Returns the command that places the order for an account. */
+    public byte[] command(long correlationId, int accountId) {
+        return write(correlationId, accountId, Flag.NO);
+    }
+
+    /** Returns the command that asks what the order would do, and changes nothing. */
+    public byte[] dryRun(long correlationId, int accountId) {
+        return write(correlationId, accountId, Flag.YES);
+    }
+
+    private byte[] write(long correlationId, int accountId, Flag dryRun) {
+        boolean plain = values.length == PLAIN && dryRun == Flag.NO;
+        byte[] command =
+                new byte[HEADER + (plain ? PlaceOrderEncoder.BLOCK_LENGTH : PlaceOrderWithOptionsEncoder.BLOCK_LENGTH)];
+        UnsafeBuffer buffer = new UnsafeBuffer(command);
+        MessageHeaderEncoder header = new MessageHeaderEncoder();
+        new PlaceOrderEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .correlationId(correlationId)
+                .accountId(accountId)
+                .instrumentId(instrumentId)
+                .clientOrderId(clientOrderId);
+        if (!plain) {
+            // The longer command starts with the fields of the plain one.
+            new PlaceOrderWithOptionsEncoder()
+                    .wrapAndApplyHeader(buffer, 0, header)
+                    .dryRun(dryRun);
+        }
+        for (int i = 0; i < values.length; i++) {
+            OrderField.ALL.get(i).writeCommand(buffer, HEADER, values[i]);
+        }
+        return command;
+    }
+
+    /** Returns whether this is an accepted order that its client has sent again, on any connection. */
+    public boolean repeats(NewOrder accepted) {
+        return instrumentId == accepted.instrumentId
+                && OrderField.ALL.stream().allMatch(field -> get(field) == accepted.get(field) || mayDiffer(field));
+    }
+
+    /** The core calculates the quantity for an amount, and a missing stop price of a trailing stop. */
+    private boolean mayDiffer(OrderField field) {
+        return field == OrderField.CONNECTION_ID
+                || (field == OrderField.QUANTITY && amount() != 0 && quantity() == 0)
+                || (field == OrderField.STOP_PRICE && isTrailing() && stopPrice() == 0);
+    }
+
+    /** Returns the value of any field. */
+    @Override
+    public long get(OrderField field) {
+        return field.ordinal() < values.length ? values[field.ordinal()] : 0;
+    }
+
+    public Side side() {
+        return Side.get((short) get(OrderField.SIDE));
+    }
+
+    public boolean isBuy() {
+        return side() == Side.BUY;
+    }
+
+    public OrderType type() {
+        return OrderType.get((short) get(OrderField.ORDER_TYPE));
+    }
+
+    public TimeInForce timeInForce() {
+        return TimeInForce.get((short) get(OrderField.TIME_IN_FORCE));
+    }
+
+    public long price() {
+        return get(OrderField.PRICE);
+    }
+
+    public long quantity() {
+        return get(OrderField.QUANTITY);
+    }
+
+    public long stopPrice() {
+        return get(OrderField.STOP_PRICE);
+    }
+
+    /** The stop price of a stop order, or that of the stop leg of a one-cancels-other order. */
+    public long triggerPrice() {
+        return isOco() ? ocoStopPrice() : stopPrice();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof NewOrder order
+                && instrumentId == order.instrumentId
+                && clientOrderId.equals(order.clientOrderId)
+                && Arrays.equals(values, order.values);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(instrumentId, clientOrderId, Arrays.hashCode(values));
+    }
+
+    @Override
+    public String toString() {
+        return OrderField.ALL.stream()
+                .filter(field -> get(field) != 0)
+                .map(field -> ", " + field.word() + "=" + get(field))
+                .collect(Collectors.joining(
+                        "", "NewOrder[instrument=" + instrumentId + ", clientOrderId=" + clientOrderId, "]"));
+    }
+
+    /** Collects the fields of an order, in the units of {@link OrderField}. */
+    public static final class Builder {
+        private static final long[] DEFAULTS =
+                OrderField.ALL.stream().mapToLong(OrderField::byDefault).toArray();
+
+        private final int instrumentId;
+        private final long[] values = DEFAULTS.clone();
+        private String clientOrderId = "";
+
+        private Builder(int instrumentId) {
+            this.instrumentId = instrumentId;
+        }
+
+        /** Sets any field. */
+        public Builder set(OrderField field, long value) {
+            values[field.ordinal()] = value;
+            return this;
+        }
+
+        /** Sets the id that the client chose: up to 36 printable ASCII characters. */
+        public Builder clientOrderId(String id) {
+            clientOrderId = id;
+            return this;
+        }
+
+        public Builder side(Side side) {
+            return set(OrderField.SIDE, side.value());
+        }
+
+        public Builder type(OrderType type) {
+            return set(OrderField.ORDER_TYPE, type.value());
+        }
+
+        public Builder timeInForce(TimeInForce time) {
+            return set(OrderField.TIME_IN_FORCE, time.value());
+        }
+
+        public Builder price(long ticks) {
+            return set(OrderField.PRICE, ticks);
+        }
+
+        public Builder quantity(long lots) {
+            return set(OrderField.QUANTITY, lots);
+        }
+
+        /** Makes the order one-cancels-other: the stop price that was set becomes that of its stop leg. */
+        public Builder oneCancelsOther() {
+            return set(OrderField.OCO_STOP_PRICE, values[OrderField.STOP_PRICE.ordinal()])
+                    .set(OrderField.STOP_PRICE, 0);
+        }
+
+        /** Sets all options. */
+        public Builder options(OrderOptions options) {
+            for (OrderField option : OrderField.OPTIONS) {
+                set(option, options.get(option));
+            }
+            return this;
+        }
+
+        /** Returns the order. The builder can be used further. */
+        public NewOrder build() {
+            return new NewOrder(instrumentId, clientOrderId, values);
+        }
+    }
+}

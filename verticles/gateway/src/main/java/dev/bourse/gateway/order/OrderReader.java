@@ -1,0 +1,56 @@
+package dev.bourse.gateway.order;
+
+import dev.bourse.exchange.order.NewOrder;
+import dev.bourse.exchange.order.OrderField;
+import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.gateway.model.ListedInstrument;
+
+/** Reads a new order from the fields of a call, for REST, WebSocket and the binary gateway. */
+public final class OrderReader {
+    /** The type of a one-cancels-other order in the API. For the exchange, it is a limit order with options. */
+    public static final String OCO = "oco";
+
+    private OrderReader() {}
+
+    /**
+     * Reads an order, or throws a problem that names the wrong field. The exchange checks whether the fields fit
+     * together.
+     *
+     * @param connectionId the connection whose end cancels the order, or 0
+     */
+    public static NewOrder read(Fields body, ListedInstrument instrument, long connectionId) {
+        boolean oco = OCO.equals(body.value("orderType"));
+        body.require("side");
+        if (!body.has("amount")) {
+            body.require("quantity");
+        }
+        NewOrder.Builder order = NewOrder.of(instrument.id())
+                .clientOrderId(body.has("clientOrderId") ? body.clientId("clientOrderId") : "")
+                .set(OrderField.CONNECTION_ID, connectionId);
+        if (body.value("orderType").equals("market") || body.value("orderType").equals("stop")) {
+            // An order without a limit cannot rest.
+            order.timeInForce(TimeInForce.IOC);
+        }
+        for (OrderField field : OrderField.OF_CLIENTS) {
+            if (body.has(field.word()) && !(oco && field == OrderField.ORDER_TYPE)) {
+                order.set(field, value(body, field, instrument));
+            }
+        }
+        if (oco) {
+            body.require("stopPrice");
+            order.oneCancelsOther();
+        }
+        return order.build();
+    }
+
+    private static long value(Fields body, OrderField field, ListedInstrument instrument) {
+        String name = field.word();
+        return switch (field.unit()) {
+            case TICKS, LOTS, MONEY -> body.steps(name, instrument.step(field));
+            case TIME, NUMBER -> body.whole(name, 1, Long.MAX_VALUE);
+            case FLAG -> body.flag(name) ? 1 : 0;
+            case CHOICE -> OrderField.code(body.choice(name, field.choices()));
+            case INTERNAL -> throw new IllegalArgumentException("no client sends " + name);
+        };
+    }
+}
