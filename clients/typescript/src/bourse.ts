@@ -101,14 +101,14 @@ export class Bourse {
   /** All instruments with the statistics of the day. */
   async instruments(): Promise<readonly MarketInstrument[]> {
     const found: MarketInstrument[] = [];
-    for (;;) {
-      const path = pathOf('/v1/marketdata/instruments', { offset: found.length, limit: PAGE });
-      const page = await this.call<{ total: number; instruments: readonly MarketInstrument[] }>('GET', path);
+    let after: string | undefined = '0';
+    do {
+      const path: string = pathOf('/v1/marketdata/instruments', { after, limit: PAGE });
+      const page = await this.call<{ next?: string; instruments: readonly MarketInstrument[] }>('GET', path);
       found.push(...page.instruments);
-      if (found.length >= page.total || page.instruments.length === 0) {
-        return found;
-      }
-    }
+      after = page.next;
+    } while (after !== undefined);
+    return found;
   }
 
   /** The order book, with up to 5 levels for each side. */
@@ -172,7 +172,7 @@ export class Bourse {
 
   /** A dry run: what the order would do now. It changes nothing. */
   async preview(order: NewOrder, options: CallOptions = {}): Promise<OrderPreview> {
-    return this.call('POST', '/v1/order/preview', completed(order), { repeatable: true, ...options });
+    return this.call('POST', '/v1/orders/preview', completed(order), { repeatable: true, ...options });
   }
 
   /** Executes up to 20 commands in order, with no other command in between. Each has its own result. */
@@ -183,12 +183,12 @@ export class Bourse {
 
   /** The dead man's switch: cancels all orders unless it is called again in time. 0 turns it off. */
   async cancelAfter(seconds: number): Promise<{ readonly cancelTime?: number }> {
-    return this.call('POST', '/v1/orders/cancel-after', { seconds }, { repeatable: true });
+    return this.call('POST', '/v1/orders/cancelAfter', { seconds }, { repeatable: true });
   }
 
   /** Cancels an order by its id. */
   async cancel(id: string): Promise<{ readonly cancelledQuantity: string }> {
-    return this.call('DELETE', `/v1/order/${encodeURIComponent(id)}`);
+    return this.call('DELETE', `/v1/orders/${encodeURIComponent(id)}`);
   }
 
   /** A page of open orders by id, the oldest first. `query` are the parameters of GET /v1/orders. */

@@ -20,7 +20,7 @@ export interface FirmAccounts {
   readonly name?: string;
   readonly role?: 'admin' | 'trader' | 'risk' | 'back-office' | 'viewer' | 'none';
   readonly accounts: readonly FirmAccount[];
-  readonly next?: number;
+  readonly next?: string;
 }
 
 export interface NewAllocation {

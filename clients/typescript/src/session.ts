@@ -12,7 +12,7 @@ interface Tokens {
   readonly accessToken: string;
   /** Absent if it is in a cookie. */
   readonly refreshToken?: string;
-  readonly expiresIn: number;
+  readonly expiresInSeconds: number;
 }
 
 export interface Credentials {
@@ -165,7 +165,7 @@ export class Session {
   }
 
   private take(tokens: Tokens): void {
-    const lifetime = tokens.expiresIn * 1_000;
+    const lifetime = tokens.expiresInSeconds * 1_000;
     this.tokens = tokens;
     this.renewAt = this.clock.now() + RENEW_AT * lifetime;
     this.expiresAt = this.clock.now() + lifetime;

@@ -16,7 +16,7 @@ export async function sign(
   target: string,
   body: string,
 ): Promise<Signature> {
-  const timestamp = String(Date.now());
+  const timestamp = String(Date.now() * 1_000);
   const nonce = randomId();
   const digest = hexOf(new Uint8Array(await crypto.subtle.digest('SHA-256', encoder.encode(body))));
   const text = [method, target, timestamp, nonce, digest].join('\n');

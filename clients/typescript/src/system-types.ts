@@ -62,7 +62,7 @@ export interface Failover {
   /** Time at which the death was detected. */
   readonly time: number;
   /** Duration until the last partition was active again. */
-  readonly millis: number;
+  readonly durationMicros: number;
 }
 
 export interface SystemQueues {
@@ -147,7 +147,7 @@ export interface Kill {
 export interface KillOutcome {
   readonly state: 'recovering' | 'nothing-lost' | 'lost' | 'not-recovered';
   /** Time until the process was seen ready again. 0 if it was not. */
-  readonly restartMillis: number;
+  readonly restartMicros: number;
   readonly streams: readonly StreamCount[];
   readonly increases: readonly MeterIncrease[];
   readonly failovers: readonly Failover[];

@@ -101,7 +101,7 @@ describe('the client with a running exchange', { timeout: 60_000 }, () => {
   });
 
   it('signs requests with a key', async () => {
-    const key = await trader.call<{ key: string; secret: string }>('POST', '/v1/key', {
+    const key = await trader.call<{ key: string; secret: string }>('POST', '/v1/keys', {
       label: 'test',
       scopes: ['read'],
     });

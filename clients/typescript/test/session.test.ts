@@ -44,7 +44,7 @@ class Scene {
       role: 'trader',
       accessToken: `a${this.tokens}`,
       refreshToken: `r${this.tokens}`,
-      expiresIn: 300,
+      expiresInSeconds: 300,
     };
   }
 }
@@ -59,9 +59,9 @@ describe('the session of a user who signs in', () => {
   it('sends its token with each call, and no cookies', async () => {
     const { bourse, asked } = new Scene();
     await bourse.session.signIn('alice', 'secret');
-    await bourse.call('PUT', '/v1/order/7', { quantity: '1' });
+    await bourse.call('PUT', '/v1/orders/7', { quantity: '1' });
     await bourse.call('GET', '/v1/account');
-    assert.deepEqual(asked, [SIGN_IN, 'PUT /v1/order/7 a1 {"quantity":"1"}', 'GET /v1/account a1 -']);
+    assert.deepEqual(asked, [SIGN_IN, 'PUT /v1/orders/7 a1 {"quantity":"1"}', 'GET /v1/account a1 -']);
     assert.equal(bourse.session.user, 'alice');
   });
 

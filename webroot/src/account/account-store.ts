@@ -30,7 +30,7 @@ export type AccountState = 'out' | 'loading' | 'no-account' | 'live' | 'lost';
 
 interface ExecutionPage {
   readonly executions: readonly Execution[];
-  readonly next?: number;
+  readonly next?: string;
   readonly sequence: number;
 }
 
@@ -217,7 +217,7 @@ export class AccountStore extends Store {
   private async newestExecutions(): Promise<ExecutionPage> {
     const startTime = Date.now() * 1_000 - DAY_MICROS;
     let executions: readonly Execution[] = [];
-    for (let after = 0; ;) {
+    for (let after = '0'; ;) {
       const page = await this.bourse.call<ExecutionPage>(
         'GET',
         pathOf('/v1/execution', { startTime, after, limit: PAGE }),

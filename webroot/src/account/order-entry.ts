@@ -80,7 +80,7 @@ export class OrderEntry {
       if ((options.confirm !== false || warnings.length > 0) && !(await this.ask(question))) {
         return false;
       }
-      await this.bourse.call('PUT', `/v1/order/${id}`, change);
+      await this.bourse.call('PUT', `/v1/orders/${id}`, change);
       return this.done('The order was changed.');
     });
   }

@@ -10,7 +10,7 @@ import { openDialog } from '../kit/dialog.ts';
 import { toast } from '../kit/toast.ts';
 
 const { bourse, account } = trading;
-const PATHS = { Deposit: '/v1/deposit/request', Withdraw: '/v1/withdrawal' };
+const PATHS = { Deposit: '/v1/deposits/requests', Withdraw: '/v1/withdrawals' };
 
 export function transferButtons(): unknown {
   return Object.entries(PATHS).map(

@@ -16,7 +16,7 @@ export function watchContent(
   const watch = (of: string, indicators: string, listener: (change: BarChange) => void): ChartData => {
     const query = { period, ...(indicators !== '' && { indicators }) };
     const source = async (page: object): Promise<readonly Candle[]> => {
-      const path = pathOf(`v1/analysis/candles/${encodeURIComponent(of)}`, { ...query, ...page, simulated: 'true' });
+      const path = pathOf('v1/analysis/candles', { symbol: of, ...query, ...page, simulated: 'true' });
       return (await server.call<{ candles: Candle[] }>('GET', path, undefined, { signal: until })).candles;
     };
     const bars = new ChartData(source, (change) => until.aborted || listener(change));

@@ -66,7 +66,7 @@ export function keepLoaded<T>(view: ConsoleView, { load, show, every }: Source<T
 export interface Page<Row> {
   readonly rows: readonly Row[];
   /** Where the next page begins. The last page has none. */
-  readonly next?: string | number | undefined;
+  readonly next?: string | undefined;
 }
 
 export interface RemoteOptions<Row> extends TableOptions<Row> {

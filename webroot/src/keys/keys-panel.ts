@@ -22,7 +22,7 @@ const COLUMNS: readonly Column<Key>[] = [
   { title: 'Addresses', text: (key) => key.addresses.join(', ') || 'Any', wrap: true },
   { title: 'Created', text: (key) => timeText(key.creationTime) },
   { title: 'Expires', text: (key) => (key.expireTime === undefined ? 'Never' : timeText(key.expireTime)) },
-  { title: '', cell: (key) => revokeButton('/v1/key', key) },
+  { title: '', cell: (key) => revokeButton('/v1/keys', key) },
 ];
 
 const PASSWORD: Form = {
@@ -50,7 +50,7 @@ export function mount(panel: Panel): void {
       key: ({ key }) => key,
       empty: 'You have no keys. A program needs one to call the API in your name.',
       tools: () => [formButton(newKey()), formButton(PASSWORD)],
-      page: async () => ({ rows: (await get<{ keys: Key[] }>('/v1/key')).keys }),
+      page: async () => ({ rows: (await get<{ keys: Key[] }>('/v1/keys')).keys }),
     });
     return keys.table.element;
   });
@@ -74,7 +74,7 @@ function newKey(): Form {
     submit: ({ label, scopes, addresses, expireTime }) =>
       change(
         'POST',
-        '/v1/key',
+        '/v1/keys',
         filled({
           label,
           scopes: scopes.split(', '),

@@ -49,6 +49,6 @@ export async function readHistory<Row>(
   if (page.next === undefined || page.rows.length >= count) {
     return page;
   }
-  const older = await readHistory(read, { ...query, before: page.next }, count - page.rows.length);
+  const older = await readHistory(read, { ...query, after: page.next }, count - page.rows.length);
   return { ...older, rows: page.rows.concat(older.rows), sequence: page.sequence };
 }

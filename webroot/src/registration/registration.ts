@@ -53,7 +53,7 @@ async function register(): Promise<void> {
 async function ownVerification(): Promise<Verification | undefined> {
   try {
     const own = await get<{ account: number }>('/v1/account');
-    return await get<Verification>(`/v1/verification/${own.account}`);
+    return await get<Verification>(`/v1/verifications/${own.account}`);
   } catch (error) {
     if (error instanceof Problem && ['no-account', 'unknown-account'].includes(error.code)) {
       return undefined;
@@ -166,7 +166,7 @@ async function showStatus(first: Verification): Promise<'documents' | 'deposit' 
   });
   const closed = new AbortController();
   const follow = async (): Promise<void> => {
-    latest = await get<Verification>(`/v1/verification/${first.account}`);
+    latest = await get<Verification>(`/v1/verifications/${first.account}`);
     redraw();
   };
   poll(CHECK_EVERY, follow, closed.signal);
@@ -190,7 +190,7 @@ async function depositForm(): Promise<Form> {
     ],
     action: 'Request deposit',
     done: 'The deposit is requested. Your balance changes when it is paid.',
-    submit: (values) => bourse.call('POST', '/v1/deposit/request', { ...values, reference }, { repeatable: true }),
+    submit: (values) => bourse.call('POST', '/v1/deposits/requests', { ...values, reference }, { repeatable: true }),
   };
 }
 

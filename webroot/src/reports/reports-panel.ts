@@ -78,12 +78,12 @@ function tableOf(view: ConsoleView, name: string, report: Report, filter: Value<
         >
           ${icon('download')}CSV
         </button>`,
-    page: async (before) => {
+    page: async (after) => {
       if (name === 'tax' && report.fields.includes('account') && filter.value.account === '') {
         throw new Problem(400, 'missing-field', 'Enter the account for this report.');
       }
-      const page = await get<Page<Row>>(`/v1/reports/${name}`, { ...query(PAGE), before });
-      return { ...page, rows: page.rows.map((row, index) => ({ ...row, place: `${before} ${index}` })) };
+      const page = await get<Page<Row>>(`/v1/reports/${name}`, { ...query(PAGE), after });
+      return { ...page, rows: page.rows.map((row, index) => ({ ...row, place: `${after} ${index}` })) };
     },
   });
   return rows.table.element;

@@ -35,7 +35,7 @@ export function killBadge({ process, outcome }: Kill): TemplateResult {
 /** A kill with the counts of all streams. The newest one is open. */
 export function killReport({ process, user, time, outcome }: Kill, index: number): TemplateResult {
   const [verdict, tone] = VERDICTS[outcome.state];
-  const back = outcome.restartMillis > 0 ? `, ready again after ${formatNanos(outcome.restartMillis * 1e6)}` : '';
+  const back = outcome.restartMicros > 0 ? `, ready again after ${formatNanos(outcome.restartMicros * 1e3)}` : '';
   return html`<details class="system-kill" ?open=${index === 0}>
     <summary>
       <b class=${tone}>${verdict}</b> ${process}
@@ -55,10 +55,10 @@ export function killReport({ process, user, time, outcome }: Kill, index: number
   </details>`;
 }
 
-export function failoverLine({ time, partitions, group, from, to, millis }: Failover): TemplateResult {
+export function failoverLine({ time, partitions, group, from, to, durationMicros }: Failover): TemplateResult {
   return html`<p>
     <span class="quiet">${timeText(time)}</span> ${partitions} partitions of ${group} went from ${from} to ${to} in
-    <b>${formatNanos(millis * 1e6)}</b>
+    <b>${formatNanos(durationMicros * 1e3)}</b>
   </p>`;
 }
 

@@ -34,7 +34,7 @@ describe('an operator', () => {
 
   it('limits and stops a trader, and finds it in the audit log', async () => {
     const trader = await newTrader();
-    await trader.api.call('POST', '/v1/key', { label: 'robot' });
+    await trader.api.call('POST', '/v1/keys', { label: 'robot' });
     const { page, panel } = await openPanel('users', 'audit');
 
     await enter(panel.getByLabel('Find user'), trader.name);
@@ -60,7 +60,7 @@ describe('an operator', () => {
   it('approves one withdrawal and refuses another', async () => {
     const trader = await newTrader();
     for (const reference of ['house', 'yacht']) {
-      await trader.api.call('POST', '/v1/withdrawal', { asset: 'USD', amount: '30000', reference });
+      await trader.api.call('POST', '/v1/withdrawals', { asset: 'USD', amount: '30000', reference });
     }
     const { page, panel } = await openPanel('approvals');
     await enter(panel.getByLabel('Account', { exact: true }), String(trader.account));

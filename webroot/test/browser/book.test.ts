@@ -31,7 +31,7 @@ describe('the panels of the order book', () => {
     await expect(panel(page, 'book')).toContainText(/Matches the core · [0-9a-f]{8}/);
 
     const invented = async (query: string): Promise<number> => {
-      const answer = await fetch(new URL(`v1/analysis/candles/AERO01?period=1d&limit=50${query}`, network.url));
+      const answer = await fetch(new URL(`v1/analysis/candles?symbol=AERO01&period=1d&limit=50${query}`, network.url));
       const { candles = [] } = (await answer.json()) as { candles?: { simulated?: boolean }[] };
       return candles.filter(({ simulated }) => simulated).length;
     };

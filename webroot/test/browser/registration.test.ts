@@ -61,11 +61,11 @@ describe('a newcomer', () => {
     const shown = (label: string): Promise<string> => page.getByLabel(label, { exact: true }).inputValue();
     const program = new Bourse(SERVER, { key: await shown('Key'), secret: await shown('Secret') });
     await page.keyboard.press('Escape');
-    expect((await program.call('GET', '/v1/key')).keys).toMatchObject([{ label: 'robot', scopes: ['read', 'trade'] }]);
+    expect((await program.call('GET', '/v1/keys')).keys).toMatchObject([{ label: 'robot', scopes: ['read', 'trade'] }]);
     await expectUsable(page, '[data-panel=keys]');
 
     await act(panel, 'Revoke');
-    await expect(program.call('GET', '/v1/key')).rejects.toMatchObject({ status: 401 });
+    await expect(program.call('GET', '/v1/keys')).rejects.toMatchObject({ status: 401 });
 
     await act(panel, 'Change password', { password: user.password, newPassword: PASSWORD });
     await new Bourse(SERVER).session.signIn(user.name, PASSWORD);

@@ -50,7 +50,7 @@ type ExpectState = (state: keyof typeof MATRIX, cause?: () => unknown) => Promis
 describe('each panel shows each of its states', () => {
   it('to a trader', async () => {
     const [stock, user] = await Promise.all([newStock({ traded: false }), newApplicant()]);
-    await operate('PUT', `/v1/verification/${user.account}`, { decision: 'verified' });
+    await operate('PUT', `/v1/verifications/${user.account}`, { decision: 'verified' });
     await user.api.session.signIn(user.name, user.password);
     const { page, network, expectState } = await openWithoutData(OF_TRADER, user, stock.symbol);
 

@@ -4,8 +4,8 @@ import type { Query } from '../../../clients/typescript/src/bourse.ts';
 import { matches, readHistory, type HistoryPage } from '../../src/orders/history.ts';
 
 describe('the history of an account', () => {
-  const read = async ({ before = 25_000, limit }: Query): Promise<HistoryPage<number>> => {
-    const rows = Array.from({ length: Math.min(Number(before), Number(limit)) }, (_, at) => Number(before) - at - 1);
+  const read = async ({ after = 25_000, limit }: Query): Promise<HistoryPage<number>> => {
+    const rows = Array.from({ length: Math.min(Number(after), Number(limit)) }, (_, at) => Number(after) - at - 1);
     return { rows, sequence: 7, ...(rows.length === limit && { next: String(rows.at(-1)) }) };
   };
 

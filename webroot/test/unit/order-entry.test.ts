@@ -59,7 +59,7 @@ describe('order entry', () => {
       problem: { code: 'market-halted', detail: 'Halted' },
     });
     await orders.close('ACME');
-    assert.deepEqual(log, ['POST /v1/order/preview', 'Halted']);
+    assert.deepEqual(log, ['POST /v1/orders/preview', 'Halted']);
   });
 
   it('does not offer the unanswered order of a user to the next one', async () => {
@@ -81,7 +81,7 @@ describe('order entry', () => {
     }, FILLS);
     account.position = () => position;
     await orders.reverse('ACME');
-    assert.deepEqual(log.slice(2), ['DELETE /v1/orders', 'POST /v1/order/preview', 'Confirm the order', UNPROTECTED]);
+    assert.deepEqual(log.slice(2), ['DELETE /v1/orders', 'POST /v1/orders/preview', 'Confirm the order', UNPROTECTED]);
   });
 
   it('does not close the position of the next user', async () => {
@@ -97,7 +97,7 @@ describe('order entry', () => {
     assert.deepEqual(log.slice(1, 5), [
       'Confirm the order',
       'DELETE /v1/orders',
-      'POST /v1/order/preview',
+      'POST /v1/orders/preview',
       'POST /v1/order',
     ]);
   });

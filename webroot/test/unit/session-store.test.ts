@@ -12,7 +12,7 @@ function reload(...answers: (string | Problem)[]) {
   const [clock, shared] = [new FakeClock(), new Value('alice')];
   const send = async (): Promise<object> => {
     const user = answers.shift();
-    return user instanceof Problem ? Promise.reject(user) : { user, accessToken: 'token', expiresIn: 300 };
+    return user instanceof Problem ? Promise.reject(user) : { user, accessToken: 'token', expiresInSeconds: 300 };
   };
   const session = new Session(send, clock, undefined, () => store.ended());
   const store: SessionStore = new SessionStore(session, shared, clock);

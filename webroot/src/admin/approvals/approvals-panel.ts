@@ -56,10 +56,10 @@ export function mount(panel: Panel): void {
           formButton(APPROVAL_LIMIT, 'Approval limit'),
         ]),
       ],
-      page: async (before) => {
+      page: async (after) => {
         const { transfers, next } = await get<{ transfers: Transfer[]; next?: string }>('/v1/transfers', {
           ...filter,
-          before,
+          after,
           limit: 500,
         });
         return { rows: transfers, next };

@@ -14,7 +14,7 @@ export function depositForm(account?: number): Form {
     inputs: [{ name: 'account', label: 'Account', value: account?.toString() }, ASSET, AMOUNT, REFERENCE],
     action: 'Book deposit',
     done: 'The deposit is booked.',
-    submit: (values) => change('POST', '/v1/deposit', values),
+    submit: (values) => change('POST', '/v1/deposits', values),
   };
 }
 
@@ -23,7 +23,7 @@ export const FEE_WITHDRAWAL: Form = {
   text: 'Account 0 receives all fees. The withdrawal then waits for an approval.',
   inputs: [ASSET, AMOUNT, REFERENCE],
   action: 'Withdraw fees',
-  submit: (values) => change('POST', '/v1/fees/withdrawal', values),
+  submit: (values) => change('POST', '/v1/fees/withdrawals', values),
 };
 
 export const APPROVAL_LIMIT: Form = {
@@ -72,7 +72,7 @@ export function formsOf({ id, type, status, amount, asset, account }: Transfer):
           text: `${text} The correction is a further transfer, which changes the balance at once.`,
           inputs: [{ name: 'type', label: 'Type', options: ['withdrawal', 'deposit'] }, AMOUNT, REFERENCE],
           action: 'Correct',
-          submit: (values) => change('POST', `${path}/correction`, values),
+          submit: (values) => change('POST', `${path}/corrections`, values),
         },
       ];
     case 'refused':

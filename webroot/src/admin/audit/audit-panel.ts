@@ -29,7 +29,7 @@ interface Check {
   readonly intact: boolean;
   readonly last: number;
   readonly hash: string;
-  readonly next?: number;
+  readonly next?: string;
   readonly broken?: number;
   readonly fault?: string;
 }
@@ -73,7 +73,7 @@ export function mount(panel: Panel): void {
       page: async (after) => {
         const { from, to, ...others } = filter;
         const query = { ...others, ...periodOf(from, to), order: 'newest', after, limit: 200 };
-        const { entries, next } = await get<{ entries: Entry[]; next?: number }>('/v1/audit', query);
+        const { entries, next } = await get<{ entries: Entry[]; next?: string }>('/v1/audit', query);
         return { rows: entries, next };
       },
       heading: ({ number, call }) => `Entry ${number}: ${call}`,

@@ -76,6 +76,7 @@ function override(action: string, label: string, text: string, ...inputs: Input[
     inputs: [...inputs, { name: 'reason', label: 'Reason' }],
     action: label,
     done: 'The calendar is changed.',
-    submit: (values) => change('POST', '/v1/calendar/override', { action, ...values }),
+    submit: ({ minutes, ...values }) =>
+      change('POST', '/v1/calendar/override', { action, ...values, ...(minutes && { seconds: Number(minutes) * 60 }) }),
   };
 }

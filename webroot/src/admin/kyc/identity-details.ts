@@ -9,7 +9,7 @@ import { fromBase64, type KycDocument, type Verification } from '../../registrat
 
 /** The documents of an account, and the decisions that its state allows. */
 export async function identityDetails(account: number): Promise<unknown> {
-  const path = `/v1/verification/${account}`;
+  const path = `/v1/verifications/${account}`;
   const { verification, since, reason, documents, user } = await get<Verification>(path);
   const decide = (action: string, decision: string, form: Partial<Form>): unknown =>
     formButton({

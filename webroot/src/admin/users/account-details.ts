@@ -18,7 +18,7 @@ const LIMITS = {
 
 /** The state, identity, risk limits and balances of an account. */
 export async function accountDetails(account: number): Promise<unknown> {
-  const path = `/v1/account/${account}`;
+  const path = `/v1/accounts/${account}`;
   const [{ killed, closed, balances }, { limits }, identity] = await Promise.all([
     get<Account & { closed: boolean }>('/v1/account', { account }),
     get<{ limits: Limits }>(`${path}/limits`),

@@ -56,14 +56,13 @@ export function mount(panel: Panel): void {
       csv: 'users',
       empty: 'No user has this name, role or account.',
       tools: () => [filterInput('Find user', find), ifOperator(formButton(NEW_USER))],
-      page: async (offset) => {
-        const { users, total } = await get<{ users: User[]; total: number }>('/v1/users', {
+      page: async (after) => {
+        const { users, next } = await get<{ users: User[]; next?: string }>('/v1/users', {
           search,
-          offset,
+          after,
           limit: PAGE,
         });
-        const next = Number(offset) + PAGE;
-        return { rows: users, next: next < total ? next : undefined };
+        return { rows: users, next };
       },
       heading: ({ user }) => user,
       details,

@@ -52,7 +52,7 @@ export async function newApplicant(): Promise<Trader> {
 /** Registers a trader with a verified account and money. */
 export async function newTrader(dollars = '100000.00'): Promise<Trader> {
   const trader = await newApplicant();
-  await operate('PUT', `/v1/verification/${trader.account}`, { decision: 'verified' });
+  await operate('PUT', `/v1/verifications/${trader.account}`, { decision: 'verified' });
   await deposit(trader, 'USD', dollars);
   return trader;
 }
@@ -69,7 +69,7 @@ export async function newBroker(...customers: string[]): Promise<User & { readon
 }
 
 export async function deposit({ account }: Trader, asset: string, amount: string | number): Promise<void> {
-  await operate('POST', '/v1/deposit', { account, asset, amount, reference: unique('deposit ') });
+  await operate('POST', '/v1/deposits', { account, asset, amount, reference: unique('deposit ') });
 }
 
 /** Returns a name that no other test has, even if the system has served earlier runs. */

@@ -73,7 +73,7 @@
     </types>
     <sbe:message name="Logon" id="1" description="The first request of a connection">
         <field name="requestId" id="1" type="int64" description="Any number. The answer repeats it"/>
-        <field name="timestamp" id="2" type="int64" description="Milliseconds since 1970 UTC"/>
+        <field name="timestamp" id="2" type="int64" description="Microseconds since 1970 UTC"/>
         <field name="key" id="3" type="Text64" description="Id of an API key"/>
         <field name="nonce" id="4" type="Text64" description="8 to 64 letters, digits, - and _, never used before"/>
         <field name="signature" id="5" type="Text64" description="HMAC-SHA256 in base64url without padding"/>

@@ -4,12 +4,15 @@ info:
   version: 1.0.0
   summary: Trading, market data and analysis
   description: >-
-    All calls except those of management and vendors have one address. Prices, quantities and amounts are decimal numbers. Requests can send them as text or as JSON
-    numbers, and responses have text. Instruments are identified by their symbols. Ids are text. Times are microseconds since 1970 UTC. Every
-    change at the exchange has a number, its sequence. A field without a value is missing in a response. To log in, call POST /v1/session and send
-    the access token in the header Authorization: Bearer. Programs can sign their requests with an API key. Errors are problem details (RFC 9457)
-    with a stable code. Live data comes by WebSocket: /v1/marketdata/stream for the market,
-    /v1/analysis/stream for states, signals and news, and /v1/stream for your account.
+    All calls except those of management and vendors have one address. Instruments are identified by their symbols, and ids are text.
+    Prices, quantities and amounts are decimal numbers as text, and requests can also send them as JSON numbers. Times are microseconds
+    since 1970 UTC, and requests can also send them as ISO 8601 text. A duration has its unit in its name. A list takes limit and after, and
+    its answer has next unless it is the last page. Every change at the exchange has a number, its sequence. A field without a value is
+    missing in an answer. Answers can get new fields, but a request with an unknown field is refused. Errors are problem details (RFC 9457)
+    with a stable code. Answers have the header X-Request-Id, and those of limited calls RateLimit-Limit, RateLimit-Remaining and
+    RateLimit-Reset. To log in, call POST /v1/session and send the access token in the header Authorization: Bearer. Programs can sign their
+    requests with an API key. Live data comes by WebSocket: /v1/marketdata/stream for the market, /v1/analysis/stream for states, signals
+    and news, and /v1/stream for your account.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -19,10 +22,30 @@ servers:
 security:
   - session: []
   - key: []
+tags:
+  - {name: Sessions, description: 'Logging in and out, the time of the server, and this document'}
+  - {name: Users, description: 'Users with their passwords, API keys and preferences'}
+  - {name: Orders, description: 'Placing, changing and cancelling orders, and what became of them'}
+  - {name: Firms, description: 'Brokers with their members, customers and allocations'}
+  - {name: Accounts, description: 'Accounts with their balances, positions, limits and verification'}
+  - {name: Transfers, description: 'Money and shares that enter or leave the exchange'}
+  - {name: Routing, description: 'Orders that an algorithm splits over time and venues'}
+  - {name: Instruments, description: 'What is traded, and by which rules'}
+  - {name: MarketData, description: 'Order books, trades and candles of the exchange'}
+  - {name: Market, description: 'The trading day and the state of the whole market'}
+  - {name: Analysis, description: 'States, candles, signals and news of the analysed instruments'}
+  - {name: Chat, description: 'Rooms and messages of the trading desk'}
+  - {name: Reports, description: 'Reports of trades, tax, settlement, compliance and risk'}
+  - {name: History, description: 'SQL queries of past days'}
+  - {name: Audit, description: 'The log of what operators and users have done'}
+  - {name: Operations, description: 'Settings, processes, queues and latency of the running system'}
+  - {name: Feeds, description: 'Ticks from vendors, on a port of its own'}
+  - {name: Management, description: 'The cluster of the analysis, on the management port of each process'}
 paths:
   /openapi.json:
     get:
       operationId: contract
+      tags: [Sessions]
       summary: Get this document
       description: No login needed.
       x-roles: [public, trader, operator, auditor]
@@ -30,12 +53,16 @@ paths:
       responses:
         '200':
           description: The OpenAPI document as JSON
+          content:
+            application/json:
+              schema: {type: object}
         default: {$ref: '#/components/responses/Refused'}
   /v1/time:
     get:
       operationId: time
+      tags: [Sessions]
       summary: Get the time of the server
-      description: 'No login needed. Signed requests need the time in milliseconds: divide it by 1,000.'
+      description: 'No login needed. A client whose clock is wrong can sign its requests with this time.'
       x-roles: [public, trader, operator, auditor]
       security: []
       responses:
@@ -43,11 +70,12 @@ paths:
           description: The time of the server
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/Time'}
+              schema: {$ref: '#/components/schemas/ServerTime'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/user:
     post:
       operationId: register
+      tags: [Users]
       summary: Register as a trader
       description: >-
         No login needed. Send no access token. The new user can log in at once. To trade, open an account and have it verified. If
@@ -69,6 +97,7 @@ paths:
   /v1/demo:
     post:
       operationId: demo
+      tags: [Sessions]
       summary: Create a demo trader with money
       description: >-
         No login needed. Send no access token. The call needs the setting gateway.demo=true and a client on the machine of the exchange. The
@@ -85,6 +114,7 @@ paths:
   /v1/user/password:
     put:
       operationId: changePassword
+      tags: [Users]
       summary: Change your password
       description: >-
         Roles: trader, operator, auditor. API keys cannot make this call. All your sessions end. Your keys are revoked unless keepKeys is
@@ -105,13 +135,14 @@ paths:
   /v1/users:
     get:
       operationId: users
+      tags: [Users]
       summary: List all users, oldest first
       description: 'Roles: operator, auditor.'
       x-roles: [operator, auditor]
       parameters:
-        - {name: offset, in: query, schema: {type: integer, minimum: 0, maximum: 10000000, default: 0}, description: Number of users to skip}
+        - $ref: '#/components/parameters/After'
         - {name: search, in: query, schema: {type: string, minLength: 1, maxLength: 64}, description: 'Part of a name, a role or an account number'}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of users}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of users}
       responses:
         '200':
           description: A page of users, and the number of all that match
@@ -121,6 +152,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     post:
       operationId: createUser
+      tags: [Users]
       summary: Create a user with any role
       description: 'Roles: operator. API keys cannot make this call.'
       x-roles: [operator]
@@ -139,6 +171,7 @@ paths:
   /v1/users/{user}:
     get:
       operationId: user
+      tags: [Users]
       summary: Get a user with its keys and the number of its sessions
       description: 'Roles: operator, auditor.'
       x-roles: [operator, auditor]
@@ -153,6 +186,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     put:
       operationId: changeUser
+      tags: [Users]
       summary: Disable or enable a user
       description: >-
         Roles: operator. API keys cannot make this call. The sessions of a disabled user end, and its keys are rejected. The last operator
@@ -175,6 +209,7 @@ paths:
   /v1/users/{user}/role:
     put:
       operationId: changeRole
+      tags: [Users]
       summary: Give a user another role
       description: >-
         Roles: operator. API keys cannot make this call. All sessions of the user end, and its keys are revoked.
@@ -197,6 +232,7 @@ paths:
   /v1/users/{user}/password:
     put:
       operationId: resetPassword
+      tags: [Users]
       summary: Reset the password of a user
       description: 'Roles: operator. API keys cannot make this call. All sessions of the user end. Its keys are revoked unless keepKeys is true.'
       x-roles: [operator]
@@ -217,6 +253,7 @@ paths:
   /v1/users/{user}/sessions:
     delete:
       operationId: endSessions
+      tags: [Users]
       summary: End all sessions of a user
       description: 'Roles: operator. API keys cannot make this call.'
       x-roles: [operator]
@@ -232,6 +269,7 @@ paths:
   /v1/users/{user}/keys/{key}:
     delete:
       operationId: revokeUserKey
+      tags: [Users]
       summary: Revoke a key of a user
       description: 'Roles: operator. API keys cannot make this call. Connections that use the key are closed.'
       x-roles: [operator]
@@ -248,20 +286,21 @@ paths:
   /v1/audit:
     get:
       operationId: audit
+      tags: [Audit]
       summary: Read the audit log
       description: >-
         Roles: operator, auditor. The log has the calls of operators, except public ones. It also has the calls of all users about logins, passwords,
         users and keys. For the next page, set after to next. The last page has no next, and other pages can be short or empty.
       x-roles: [operator, auditor]
       parameters:
-        - {name: after, in: query, schema: {type: integer, format: int64, minimum: 0, default: 0}, description: Only entries that follow this one}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only entries that follow this one}
         - {name: order, in: query, schema: {type: string, enum: [oldest, newest], default: oldest}, description: Which entries come first}
         - {name: show, in: query, schema: {type: string, enum: [all, changes], default: all}, description: changes leaves out calls that only read}
-        - {name: startTime, in: query, schema: {type: integer, format: int64, minimum: 0}, description: Start in microseconds since 1970 UTC}
-        - {name: endTime, in: query, schema: {type: integer, format: int64, minimum: 0}, description: 'End in microseconds since 1970 UTC, exclusive'}
+        - {name: startTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: Start of the period}
+        - {name: endTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: 'End of the period, exclusive'}
         - {name: user, in: query, schema: {type: string, minLength: 1, maxLength: 64}, description: Only calls of this user}
         - {name: call, in: query, schema: {type: string, minLength: 1, maxLength: 64}, description: Only calls with this operationId}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of entries}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of entries}
       responses:
         '200':
           description: A page of entries
@@ -272,13 +311,14 @@ paths:
   /v1/audit/check:
     get:
       operationId: checkAudit
+      tags: [Audit]
       summary: Check that no entry of the audit log was changed or removed
       description: >-
         Roles: operator, auditor. The hash of each entry covers the entry before. A response checks some thousand entries. If it has next, set after to
         next to check the following ones. Note last and hash elsewhere: if newer entries are removed together, only your note shows it.
       x-roles: [operator, auditor]
       parameters:
-        - {name: after, in: query, schema: {type: integer, format: int64, minimum: 0, default: 0}, description: Check entries with a higher number}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Check entries with a higher number}
       responses:
         '200':
           description: The result
@@ -289,6 +329,7 @@ paths:
   /v1/session:
     post:
       operationId: logIn
+      tags: [Sessions]
       summary: Log in
       description: >-
         Send no access token with this call. After several wrong passwords, the response has status 429. Its header Retry-After has the
@@ -309,6 +350,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     put:
       operationId: refresh
+      tags: [Sessions]
       summary: Get new tokens for your session
       description: >-
         Send no access token with this call. Each refresh token works once. If it is used again, the session ends. A page that logged in with
@@ -329,6 +371,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     delete:
       operationId: logOut
+      tags: [Sessions]
       summary: Log out
       description: 'Roles: trader, operator, auditor. API keys cannot make this call. The session of the access token ends.'
       x-roles: [trader, operator, auditor]
@@ -339,15 +382,16 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Nothing'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/session/ended:
+  /v1/sessions/ended:
     get:
       operationId: endedSessions
+      tags: [Sessions]
       summary: Get the signed list of ended sessions
       description: No login needed. Services that check access tokens themselves need the list to reject the tokens of ended sessions.
       x-roles: [public, trader, operator, auditor]
       security: []
       parameters:
-        - {name: after, in: query, schema: {type: integer, format: int64, minimum: 0, default: 0}, description: 'Number of your last list, 0 for all'}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: 'Number of your last list, 0 for all'}
       responses:
         '200':
           description: The list, and the public key that verifies it
@@ -358,6 +402,7 @@ paths:
   /v1/preferences:
     get:
       operationId: preferences
+      tags: [Users]
       summary: List your preferences
       description: 'Roles: trader, operator, auditor. Preferences are JSON documents that only you can read, such as the layouts of the page.'
       x-roles: [trader, operator, auditor]
@@ -371,6 +416,7 @@ paths:
   /v1/preferences/{name}:
     get:
       operationId: preference
+      tags: [Users]
       summary: Get a preference
       description: 'Roles: trader, operator, auditor. If you have not saved this document, the answer has no content.'
       x-roles: [trader, operator, auditor]
@@ -385,6 +431,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     put:
       operationId: savePreference
+      tags: [Users]
       summary: Save a preference
       description: 'Roles: trader, operator, auditor. API keys cannot make this call. You can have 64 documents with 1 MiB in all, or 32 KiB until you are verified.'
       x-roles: [trader, operator, auditor]
@@ -404,6 +451,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     delete:
       operationId: deletePreference
+      tags: [Users]
       summary: Delete a preference
       description: 'Roles: trader, operator, auditor. API keys cannot make this call. An unknown name is no error.'
       x-roles: [trader, operator, auditor]
@@ -416,9 +464,10 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Preference'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/key:
+  /v1/keys:
     get:
       operationId: keys
+      tags: [Users]
       summary: List your API keys
       description: 'Roles: trader, operator, auditor.'
       x-roles: [trader, operator, auditor]
@@ -431,6 +480,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     post:
       operationId: createKey
+      tags: [Users]
       summary: Create an API key
       description: >-
         Roles: trader, operator, auditor. API keys cannot make this call. Programs sign their requests with the secret of the key. Only this
@@ -448,9 +498,10 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/KeyWithSecret'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/key/{key}:
+  /v1/keys/{key}:
     delete:
       operationId: revokeKey
+      tags: [Users]
       summary: Revoke one of your API keys
       description: 'Roles: trader, operator, auditor. API keys cannot make this call. Connections that use the key are closed.'
       x-roles: [trader, operator, auditor]
@@ -466,6 +517,7 @@ paths:
   /v1/order:
     post:
       operationId: placeOrder
+      tags: [Orders]
       summary: Place an order
       description: >-
         Roles: trader. Prices are multiples of the tickSize of the instrument, and quantities are multiples of its lotSize. Limit orders need
@@ -496,9 +548,10 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/OrderAnswer'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/order/preview:
+  /v1/orders/preview:
     post:
       operationId: previewOrder
+      tags: [Orders]
       summary: Preview an order
       description: >-
         Roles: trader. A dry run: the exchange checks the order and calculates its trades, but changes nothing. Hidden quantity of iceberg
@@ -518,16 +571,17 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/OrderPreview'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/order/{id}:
+  /v1/orders/{id}:
     get:
       operationId: order
+      tags: [Orders]
       summary: Get an order
       description: >-
         Roles: trader, auditor. Traders see only their own orders. By default, the newest 200,000 ended orders of the exchange are stored.
       x-roles: [trader, auditor]
       parameters:
         - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/OrderName'}, description: 'Id, or client: and the clientOrderId'}
-        - {name: account, in: query, schema: {type: integer, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
+        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
       responses:
         '200':
           description: The order
@@ -537,6 +591,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     put:
       operationId: replaceOrder
+      tags: [Orders]
       summary: Change an open order
       description: >-
         Roles: trader. An absent field stays unchanged. The order loses its place in the queue if its price changes or its quantity grows. If
@@ -559,6 +614,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     delete:
       operationId: cancelOrder
+      tags: [Orders]
       summary: Cancel an order
       description: 'Roles: trader.'
       x-roles: [trader]
@@ -575,15 +631,16 @@ paths:
   /v1/orders:
     get:
       operationId: orders
+      tags: [Orders]
       summary: List orders, oldest first
       description: 'Roles: trader, auditor. For the next page, set after to next. The last page has no next, and other pages can be short or empty.'
       x-roles: [trader, auditor]
       parameters:
         - {name: symbol, in: query, schema: {type: string, minLength: 1, maxLength: 16}, description: Only orders in this instrument}
         - {name: status, in: query, schema: {type: string, enum: [open, ended, all], default: open}, description: ended means filled or cancelled}
-        - {name: after, in: query, schema: {type: integer, format: int64, minimum: 0, default: 0}, description: Only orders with a higher id}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of orders}
-        - {name: account, in: query, schema: {type: integer, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only orders with a higher id}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of orders}
+        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
       responses:
         '200':
           description: A page of orders
@@ -593,6 +650,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     delete:
       operationId: cancelOrders
+      tags: [Orders]
       summary: Cancel all your open orders in an instrument
       description: 'Roles: trader.'
       x-roles: [trader]
@@ -609,6 +667,7 @@ paths:
   /v1/orders/batch:
     post:
       operationId: orderBatch
+      tags: [Orders]
       summary: Place, change and cancel several orders
       description: >-
         Roles: trader. The exchange executes the commands in order, with no other command in between. A rejected command does not stop the
@@ -628,9 +687,10 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/BatchResults'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/orders/cancel-after:
+  /v1/orders/cancelAfter:
     post:
       operationId: cancelAfter
+      tags: [Orders]
       summary: Set the dead man's switch
       description: >-
         Roles: trader. The exchange cancels all your open orders after the time, unless you make this call again before.
@@ -652,6 +712,7 @@ paths:
   /v1/orders/all:
     delete:
       operationId: cancelAll
+      tags: [Orders]
       summary: Cancel all your open orders
       description: 'Roles: trader. Also stops your algorithms, which the response does not count.'
       x-roles: [trader]
@@ -667,6 +728,7 @@ paths:
   /v1/execution:
     get:
       operationId: executions
+      tags: [Orders]
       summary: List executions, oldest first
       description: >-
         Roles: trader, auditor. An execution is a trade of one of your orders. For the next page, set after to next. The last page has no
@@ -674,12 +736,12 @@ paths:
       x-roles: [trader, auditor]
       parameters:
         - {name: symbol, in: query, schema: {type: string, minLength: 1, maxLength: 16}, description: Only executions in this instrument}
-        - {name: orderId, in: query, schema: {type: integer, format: int64, minimum: 1}, description: Only executions of this order}
-        - {name: startTime, in: query, schema: {type: integer, format: int64, minimum: 0}, description: Start in microseconds since 1970 UTC}
-        - {name: endTime, in: query, schema: {type: integer, format: int64, minimum: 0}, description: 'End in microseconds since 1970 UTC, exclusive'}
-        - {name: after, in: query, schema: {type: integer, format: int64, minimum: 0, default: 0}, description: Only executions after this sequence}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of executions}
-        - {name: account, in: query, schema: {type: integer, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
+        - {name: orderId, in: query, schema: {$ref: '#/components/schemas/Id'}, description: Only executions of this order}
+        - {name: startTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: Start of the period}
+        - {name: endTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: 'End of the period, exclusive'}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only executions after this sequence}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of executions}
+        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
       responses:
         '200':
           description: A page of executions
@@ -690,30 +752,32 @@ paths:
   /v1/events:
     get:
       operationId: events
+      tags: [Orders]
       summary: List the events of your orders, oldest first
       description: >-
         Roles: trader. The WebSocket /v1/stream sends the same events live. For the next page, set after to next. The last page has no next,
         and other pages can be short or empty.
       x-roles: [trader]
       parameters:
-        - {name: after, in: query, schema: {type: integer, format: int64, minimum: 0}, description: 'Only events after this sequence. Default: all'}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of events}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: 'Only events after this sequence. Default: all'}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of events}
         - {$ref: '#/components/parameters/FirmAccount'}
       responses:
         '200':
           description: A page of events
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/Events'}
+              schema: {$ref: '#/components/schemas/AccountEvents'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/account:
     get:
       operationId: account
+      tags: [Accounts]
       summary: Get an account with its balances
       description: 'Roles: trader, operator, auditor. Traders see only their own accounts.'
       x-roles: [trader, operator, auditor]
       parameters:
-        - {name: account, in: query, schema: {type: integer, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
+        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
       responses:
         '200':
           description: The account
@@ -723,6 +787,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     post:
       operationId: openAccount
+      tags: [Accounts]
       summary: Open your account
       description: >-
         Roles: trader. Send the names and digests of your documents, then each file with PUT /v1/account/documents/DIGEST. An operator then verifies the account. While it waits, or
@@ -743,6 +808,7 @@ paths:
   /v1/account/documents/{sha256}:
     put:
       operationId: sendDocument
+      tags: [Accounts]
       summary: Send the file of a document
       description: >-
         Roles: trader. API keys cannot make this call. First list the document with POST /v1/account. The gateway stores the file encrypted,
@@ -754,7 +820,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {$ref: '#/components/schemas/File'}
+            schema: {$ref: '#/components/schemas/DocumentUpload'}
       responses:
         '200':
           description: The stored file
@@ -762,9 +828,10 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/FileStored'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/account/{account}/killSwitch:
+  /v1/accounts/{account}/killSwitch:
     put:
       operationId: killSwitch
+      tags: [Accounts]
       summary: Engage or release the kill switch of an account
       description: >-
         Roles: trader, operator. The firm roles admin and risk can engage it, and only operators release it.
@@ -772,7 +839,7 @@ paths:
         withdraw.
       x-roles: [trader, operator]
       parameters:
-        - {name: account, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Account number}
+        - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Account number}
       requestBody:
         required: true
         content:
@@ -785,15 +852,16 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Account'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/account/{account}:
+  /v1/accounts/{account}:
     delete:
       operationId: closeAccount
+      tags: [Accounts]
       summary: Close an account permanently
       description: 'Roles: trader, operator. Traders need the firm role admin.
         The account must have no balances and no open orders.'
       x-roles: [trader, operator]
       parameters:
-        - {name: account, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Account number}
+        - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Account number}
       responses:
         '200':
           description: The state of the account before and after the change
@@ -801,14 +869,15 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/AccountClosed'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/account/{account}/limits:
+  /v1/accounts/{account}/limits:
     get:
       operationId: accountLimits
+      tags: [Accounts]
       summary: Get the limits of an account
       description: 'Roles: trader, operator, auditor. Traders see only their own accounts.'
       x-roles: [trader, operator, auditor]
       parameters:
-        - {name: account, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Account number}
+        - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Account number}
       responses:
         '200':
           description: The limits that apply to the account in all instruments
@@ -818,6 +887,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     put:
       operationId: setAccountLimits
+      tags: [Accounts]
       summary: Set limits of an account
       description: >-
         Roles: trader, operator. Traders need the firm role admin or risk. Only operators set the limits of a whole firm.
@@ -825,7 +895,7 @@ paths:
         null removes it, and 0 allows nothing.
       x-roles: [trader, operator]
       parameters:
-        - {name: account, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Account number}
+        - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Account number}
       requestBody:
         required: true
         content:
@@ -841,6 +911,7 @@ paths:
   /v1/firms:
     get:
       operationId: firms
+      tags: [Firms]
       summary: List the firms
       description: >-
         Roles: operator, auditor.
@@ -854,6 +925,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     put:
       operationId: setFirm
+      tags: [Firms]
       summary: Create a firm, or change the firm with this name
       description: >-
         Roles: operator. The number of a firm stands for all its accounts in limits, kill switches, mass cancels, lists and reports.
@@ -874,6 +946,7 @@ paths:
   /v1/firms/{firm}/accounts:
     post:
       operationId: openFirmAccounts
+      tags: [Firms]
       summary: Open accounts of a firm
       description: >-
         Roles: trader, operator. Traders need the firm role admin. The accounts are verified at once. A name that exists returns its
@@ -896,6 +969,7 @@ paths:
   /v1/firms/{firm}/members:
     get:
       operationId: members
+      tags: [Firms]
       summary: List the members of a firm
       description: >-
         Roles: trader, operator, auditor. Traders need the firm role admin.
@@ -911,6 +985,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     post:
       operationId: addMember
+      tags: [Firms]
       summary: Create a user who is a member of a firm
       description: >-
         Roles: trader, operator. Traders need the firm role admin.
@@ -932,6 +1007,7 @@ paths:
   /v1/firms/{firm}/members/{user}:
     put:
       operationId: changeMember
+      tags: [Firms]
       summary: Change the role and the accounts of a member
       description: >-
         Roles: trader, operator. Traders need the firm role admin. The change also applies to open connections and to API keys.
@@ -955,6 +1031,7 @@ paths:
   /v1/firms/{firm}/members/{user}/audit:
     get:
       operationId: memberAudit
+      tags: [Firms]
       summary: Read the audit log of a member
       description: >-
         Roles: trader. Traders need the firm role admin. For the next page, set after to next.
@@ -962,9 +1039,9 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/Firm'}
         - {$ref: '#/components/parameters/Member'}
-        - {name: after, in: query, schema: {type: integer, format: int64, minimum: 0}, description: Only entries that follow this one}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only entries that follow this one}
         - {name: order, in: query, schema: {type: string, enum: [oldest, newest], default: oldest}, description: Which entries come first}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
       responses:
         '200':
           description: A page of entries
@@ -975,16 +1052,17 @@ paths:
   /v1/accounts:
     get:
       operationId: accounts
+      tags: [Firms]
       summary: List the accounts of a firm
       description: >-
         Roles: trader, operator, auditor. Members get the accounts that they can read, and other traders get none. For the next page, set
         after to next.
       x-roles: [trader, operator, auditor]
       parameters:
-        - {name: firm, in: query, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Number of the firm. Only for operators and auditors}
+        - {name: firm, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Number of the firm. Only for operators and auditors}
         - {name: search, in: query, schema: {type: string, minLength: 1, maxLength: 36}, description: A part of the name or the whole number}
-        - {name: after, in: query, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Only accounts with a higher number}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only accounts with a higher number}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
       responses:
         '200':
           description: A page of accounts
@@ -995,16 +1073,17 @@ paths:
   /v1/allocations:
     get:
       operationId: allocations
+      tags: [Firms]
       summary: List allocations and give-ups, newest first
       description: >-
-        Roles: trader, operator, auditor. For the next page, set before to next. The last page has no next, and other pages can be short
+        Roles: trader, operator, auditor. For the next page, set after to next. The last page has no next, and other pages can be short
         or empty.
       x-roles: [trader, operator, auditor]
       parameters:
-        - {name: account, in: query, schema: {type: integer, minimum: 1, maximum: 4194303}, description: An account or a firm. Members can omit it}
+        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: An account or a firm. Members can omit it}
         - {name: status, in: query, schema: {type: string, enum: [pending, booked, refused, cancelled]}, description: Only this state}
-        - {name: before, in: query, schema: {type: integer, format: int64, minimum: 1}, description: Only lower ids}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only lower ids}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
       responses:
         '200':
           description: A page of allocations
@@ -1014,6 +1093,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     post:
       operationId: allocate
+      tags: [Firms]
       summary: Allocate trades of a block account, or give them up
       description: >-
         Roles: trader. It needs the firm role admin, trader or back-office. Each receiver gets the average price and its share of the
@@ -1034,13 +1114,14 @@ paths:
   /v1/allocations/{id}:
     put:
       operationId: endGiveUp
+      tags: [Firms]
       summary: Book, refuse or cancel a give-up
       description: >-
         Roles: trader. It needs the firm role admin, trader or back-office. The receiving firm books or refuses, and the executing firm
         cancels.
       x-roles: [trader]
       parameters:
-        - {name: id, in: path, required: true, schema: {type: integer, format: int64, minimum: 1}, description: Id of the allocation}
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the allocation}
       requestBody:
         required: true
         content:
@@ -1056,13 +1137,14 @@ paths:
   /v1/routing/book:
     get:
       operationId: globalBook
+      tags: [Routing]
       summary: Get the global book
       description: >-
         Roles: trader, operator, auditor. Joins the books of Bourse and of the venues in routing.markets. It can be crossed.
       x-roles: [trader, operator, auditor]
       parameters:
         - $ref: '#/components/parameters/Symbol'
-        - {name: depth, in: query, schema: {type: integer, minimum: 1, maximum: 50, default: 20}, description: Maximum number of levels on each side}
+        - {name: depth, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 50, default: 20}, description: Maximum number of levels on each side}
       responses:
         '200':
           description: The levels of all venues
@@ -1073,6 +1155,7 @@ paths:
   /v1/routing/orders:
     post:
       operationId: placeParentOrder
+      tags: [Routing]
       summary: Route an order or start an algorithm
       description: >-
         Roles: trader. The gateway sends child orders to the cheapest venues. A paper order is simulated and changes no balance.
@@ -1096,15 +1179,16 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     get:
       operationId: parentOrders
+      tags: [Routing]
       summary: List parent orders
       description: >-
         Roles: trader, auditor.
       x-roles: [trader, auditor]
       parameters:
-        - {name: account, in: query, schema: {type: integer, minimum: 1, maximum: 4194303}, description: An account or a firm. Traders can omit it}
+        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: An account or a firm. Traders can omit it}
         - {name: status, in: query, schema: {type: string, enum: [open, all], default: all}, description: Orders to list}
-        - {name: after, in: query, schema: {type: integer, format: int64, minimum: 0}, description: Only orders with a higher id}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of entries}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only orders with a higher id}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of entries}
       responses:
         '200':
           description: The orders, oldest first
@@ -1114,12 +1198,13 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     delete:
       operationId: cancelParentOrders
+      tags: [Routing]
       summary: Cancel all parent orders of an account or a firm
       description: >-
         Roles: trader.
       x-roles: [trader]
       parameters:
-        - {name: account, in: query, schema: {type: integer, minimum: 1, maximum: 4194303}, description: An account or a firm. Traders can omit it}
+        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: An account or a firm. Traders can omit it}
       responses:
         '200':
           description: The number of cancelled orders
@@ -1130,6 +1215,7 @@ paths:
   /v1/routing/orders/{id}:
     get:
       operationId: parentOrder
+      tags: [Routing]
       summary: Get a parent order
       description: >-
         Roles: trader, auditor.
@@ -1145,6 +1231,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     put:
       operationId: changeParentOrder
+      tags: [Routing]
       summary: Change, pause or resume a parent order
       description: >-
         Roles: trader. An absent field stays unchanged. The open quantity is planned again for the remaining time.
@@ -1165,6 +1252,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     delete:
       operationId: cancelParentOrder
+      tags: [Routing]
       summary: Cancel a parent order
       description: >-
         Roles: trader. While working is true, the last slice can still be executed. An order that has ended stays as it is.
@@ -1181,14 +1269,15 @@ paths:
   /v1/routing/orders/{id}/decisions:
     get:
       operationId: routingDecisions
+      tags: [Routing]
       summary: List and verify the routing decisions of an order
       description: >-
         Roles: trader, auditor. The gateway checks the seal of each record and calculates its decision again.
       x-roles: [trader, auditor]
       parameters:
         - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Id of the order}
-        - {name: after, in: query, schema: {type: integer, minimum: 0, maximum: 2147483647}, description: Only decisions with a higher number}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 20}, description: Maximum number of entries}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only decisions with a higher number}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 100, default: 20}, description: Maximum number of entries}
       responses:
         '200':
           description: The decisions, oldest first
@@ -1199,11 +1288,12 @@ paths:
   /v1/positions:
     get:
       operationId: positions
+      tags: [Accounts]
       summary: List the positions of an account with their profit, and its equity
       description: 'Roles: trader, operator, auditor. Traders see only their own accounts. Profits follow the average cost method.'
       x-roles: [trader, operator, auditor]
       parameters:
-        - {name: account, in: query, schema: {type: integer, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
+        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
       responses:
         '200':
           description: A position for each instrument that the account has held or placed orders in
@@ -1211,9 +1301,10 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Positions'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/deposit:
+  /v1/deposits:
     post:
       operationId: deposit
+      tags: [Transfers]
       summary: Add money or shares that have arrived to an account
       description: 'Roles: operator. To repeat a request safely, send the same reference. The deposit is then made only once.'
       x-roles: [operator]
@@ -1234,9 +1325,10 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Transferred'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/deposit/request:
+  /v1/deposits/requests:
     post:
       operationId: requestDeposit
+      tags: [Transfers]
       summary: Request a deposit to your account
       description: 'Roles: trader. The payment service collects the money. The amount is added to the balance when the transfer is paid.'
       x-roles: [trader]
@@ -1259,9 +1351,10 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Transferred'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/withdrawal:
+  /v1/withdrawals:
     post:
       operationId: withdraw
+      tags: [Transfers]
       summary: Request a withdrawal from your account
       description: >-
         Roles: trader. The account must be verified. API keys need the scope withdraw. The amount is held until the transfer is paid or refused.
@@ -1286,9 +1379,10 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Transferred'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/fees/withdrawal:
+  /v1/fees/withdrawals:
     post:
       operationId: withdrawFees
+      tags: [Transfers]
       summary: Request a withdrawal of fees from the account of the exchange
       description: 'Roles: operator. The exchange receives all fees in account 0. An operator must approve the transfer, whatever its amount.'
       x-roles: [operator]
@@ -1312,19 +1406,20 @@ paths:
   /v1/transfers:
     get:
       operationId: transfers
+      tags: [Transfers]
       summary: List deposits and withdrawals, newest first
       description: >-
-        Roles: trader, operator, auditor. Traders see only their own accounts. For the next page, set before to next. The last page has no next,
+        Roles: trader, operator, auditor. Traders see only their own accounts. For the next page, set after to next. The last page has no next,
         and other pages can be short or empty. The gateway stores all open transfers and the newest others.
       x-roles: [trader, operator, auditor]
       parameters:
-        - {name: account, in: query, schema: {type: integer, minimum: 0, maximum: 4194303}, description: Only transfers of this account. Account 0 belongs to the exchange}
+        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: Only transfers of this account. Account 0 belongs to the exchange}
         - {name: status, in: query, schema: {type: string, enum: [requested, approved, paid, refused]}, description: Only transfers with this status}
         - {name: type, in: query, schema: {type: string, enum: [deposit, withdrawal]}, description: Only transfers in this direction}
-        - {name: startTime, in: query, schema: {type: integer, format: int64, minimum: 0}, description: 'Requested at this time or later, microseconds since 1970 UTC'}
-        - {name: endTime, in: query, schema: {type: integer, format: int64, minimum: 0}, description: 'Requested before this time, microseconds since 1970 UTC'}
-        - {name: before, in: query, schema: {type: integer, format: int64, minimum: 1}, description: Only transfers with a lower id}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of transfers}
+        - {name: startTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: 'Requested at this time or later'}
+        - {name: endTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: 'Requested before this time'}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only transfers with a lower id}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of transfers}
       responses:
         '200':
           description: A page of transfers
@@ -1335,13 +1430,14 @@ paths:
   /v1/transfers/{id}:
     put:
       operationId: changeTransfer
+      tags: [Transfers]
       summary: Approve or refuse a transfer
       description: >-
         Roles: operator. A requested transfer can become approved or refused. An approved one can become paid or refused, which is the answer
         of a payment service. Set it yourself only if no payment service is connected.
       x-roles: [operator]
       parameters:
-        - {name: id, in: path, required: true, schema: {type: integer, format: int64, minimum: 1}, description: Id of the transfer}
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the transfer}
       requestBody:
         required: true
         content:
@@ -1354,14 +1450,15 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Transfer'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/transfers/{id}/correction:
+  /v1/transfers/{id}/corrections:
     post:
       operationId: correctTransfer
+      tags: [Transfers]
       summary: Correct a transfer that was paid
       description: 'Roles: operator. The correction is a further transfer that refers to the corrected one. It changes the balance at once.'
       x-roles: [operator]
       parameters:
-        - {name: id, in: path, required: true, schema: {type: integer, format: int64, minimum: 1}, description: Id of the transfer}
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the transfer}
       requestBody:
         required: true
         content:
@@ -1379,14 +1476,16 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Transferred'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/verification:
+  /v1/verifications:
     get:
       operationId: verifications
+      tags: [Accounts]
       summary: List accounts that wait for verification
       description: 'Roles: operator, auditor. The oldest request comes first.'
       x-roles: [operator, auditor]
       parameters:
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of accounts}
+        - $ref: '#/components/parameters/After'
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of accounts}
       responses:
         '200':
           description: The oldest requests, and the number of all requests
@@ -1394,14 +1493,15 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Verifications'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/verification/{account}/documents/{sha256}:
+  /v1/verifications/{account}/documents/{sha256}:
     get:
       operationId: document
+      tags: [Accounts]
       summary: Get the file of a document
       description: 'Roles: operator, auditor.'
       x-roles: [operator, auditor]
       parameters:
-        - {name: account, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Account number}
+        - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Account number}
         - {name: sha256, in: path, required: true, schema: {type: string, pattern: '^[0-9a-f]{64}$', description: a SHA-256 digest as 64 hexadecimal digits in lower case}, description: Digest of the document}
       responses:
         '200':
@@ -1410,15 +1510,16 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/DocumentFile'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/verification/{account}:
+  /v1/verifications/{account}:
     get:
       operationId: verification
+      tags: [Accounts]
       summary: Get the documents of an account and the state of its verification
       description: >-
         Roles: trader, operator, auditor. Traders see only their own accounts.
       x-roles: [trader, operator, auditor]
       parameters:
-        - {name: account, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Account number}
+        - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Account number}
       responses:
         '200':
           description: The verification
@@ -1428,13 +1529,14 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     put:
       operationId: verify
+      tags: [Accounts]
       summary: Verify, reject or suspend an account
       description: >-
         Roles: operator. Only verified accounts can trade and withdraw. A rejected or suspended account keeps its open orders until you engage
         its kill switch.
       x-roles: [operator]
       parameters:
-        - {name: account, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Account number}
+        - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Account number}
       requestBody:
         required: true
         content:
@@ -1450,6 +1552,7 @@ paths:
   /v1/assets:
     get:
       operationId: assets
+      tags: [Instruments]
       summary: List all assets
       description: No login needed. An asset is a currency or a security that accounts can hold.
       x-roles: [public, trader, operator, auditor]
@@ -1463,6 +1566,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     post:
       operationId: addAsset
+      tags: [Instruments]
       summary: Add an asset
       description: 'Roles: operator.'
       x-roles: [operator]
@@ -1481,6 +1585,7 @@ paths:
   /v1/assets/{asset}/approvalLimit:
     get:
       operationId: approvalLimit
+      tags: [Instruments]
       summary: Get the amount up to which transfers need no approval
       description: >-
         Roles: operator, auditor.
@@ -1496,6 +1601,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     put:
       operationId: setApprovalLimit
+      tags: [Instruments]
       summary: Set the amount up to which transfers need no approval
       description: 'Roles: operator. Transfers of the asset up to this amount are approved at once. The limit of a new asset is 0.'
       x-roles: [operator]
@@ -1516,6 +1622,7 @@ paths:
   /v1/instruments:
     get:
       operationId: instruments
+      tags: [Instruments]
       summary: List all instruments
       description: No login needed.
       x-roles: [public, trader, operator, auditor]
@@ -1529,6 +1636,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     post:
       operationId: addInstrument
+      tags: [Instruments]
       summary: Add an instrument
       description: >-
         Roles: operator. The instrument starts in the phase closed and without limits. Its collar is 1,000 basis points, and its price band
@@ -1549,6 +1657,7 @@ paths:
   /v1/configuration:
     get:
       operationId: configuration
+      tags: [Operations]
       summary: Get the configuration of all processes
       description: 'Roles: operator, auditor. Settings without a value here have their defaults.'
       x-roles: [operator, auditor]
@@ -1557,10 +1666,11 @@ paths:
           description: The configuration with its version
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/Configuration'}
+              schema: {$ref: '#/components/schemas/ConfigurationInForce'}
         default: {$ref: '#/components/responses/Refused'}
     post:
       operationId: changeConfiguration
+      tags: [Operations]
       summary: Change the configuration while the processes run
       description: >-
         Roles: operator. All values change together. If one of them is not valid, nothing changes and the error has every fault. With a version,
@@ -1581,12 +1691,13 @@ paths:
   /v1/configuration/history:
     get:
       operationId: configurationHistory
+      tags: [Operations]
       summary: Get the changes of the configuration
       description: 'Roles: operator, auditor. Has the newest changes, oldest first.'
       x-roles: [operator, auditor]
       parameters:
-        - {name: after, in: query, schema: {type: integer, format: int64, minimum: 0, default: 0}, description: Only changes after this version}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of changes}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only changes after this version}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of changes}
       responses:
         '200':
           description: The changes with time and author
@@ -1597,6 +1708,7 @@ paths:
   /v1/system:
     get:
       operationId: system
+      tags: [Operations]
       summary: Get the map of the running system
       description: >-
         Roles: operator, auditor. The gateway asks all processes through Redis. Without Redis, it knows only its own process.
@@ -1611,6 +1723,7 @@ paths:
   /v1/system/queues:
     get:
       operationId: queues
+      tags: [Operations]
       summary: Get the queues, losses, drops and conflation
       description: >-
         Roles: operator, auditor. Counts begin with the start of each process.
@@ -1625,12 +1738,13 @@ paths:
   /v1/system/latency:
     get:
       operationId: latency
+      tags: [Operations]
       summary: Get the latency of each hop of an order and of a tick
       description: >-
         Roles: trader, operator, auditor. The quantiles cover all messages in all processes, and are accurate to 1 %.
       x-roles: [trader, operator, auditor]
       parameters:
-        - {name: seconds, in: query, schema: {type: integer, minimum: 1, maximum: 60, default: 10}, description: 'The last 1, 10 or 60 seconds'}
+        - {name: seconds, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 60, default: 10}, description: 'The last 1, 10 or 60 seconds'}
       responses:
         '200':
           description: The hops in the order of their flow
@@ -1641,13 +1755,14 @@ paths:
   /v1/system/bursts:
     get:
       operationId: bursts
+      tags: [Operations]
       summary: Get the traffic of a hop in windows of 5 ms
       description: >-
         Roles: operator, auditor. It counts ticks, states, commands or outputs in all processes.
       x-roles: [operator, auditor]
       parameters:
         - {name: hop, in: query, schema: {type: string, minLength: 1, maxLength: 64, default: match}, description: A hop of /v1/system/latency}
-        - {name: seconds, in: query, schema: {type: integer, minimum: 1, maximum: 60, default: 10}, description: Number of the last seconds}
+        - {name: seconds, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 60, default: 10}, description: Number of the last seconds}
       responses:
         '200':
           description: The count of each window
@@ -1658,6 +1773,7 @@ paths:
   /v1/system/breaches:
     get:
       operationId: breaches
+      tags: [Operations]
       summary: List the breaches of latency thresholds, newest first
       description: >-
         Roles: operator, auditor. Each process keeps its newest 32. Their traffic is empty in this list.
@@ -1672,13 +1788,14 @@ paths:
   /v1/system/breaches/{process}/{time}:
     get:
       operationId: breach
+      tags: [Operations]
       summary: Get the traffic around a breach
       description: >-
         Roles: operator, auditor. It has up to 1,000 messages of the process on each side of the late one.
       x-roles: [operator, auditor]
       parameters:
         - {name: process, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 253}, description: Name of the process}
-        - {name: time, in: path, required: true, schema: {type: integer, format: int64, minimum: 0}, description: Time of the late message}
+        - {name: time, in: path, required: true, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: Time of the late message}
       responses:
         '200':
           description: The breach with its traffic
@@ -1689,6 +1806,7 @@ paths:
   /v1/system/kills:
     get:
       operationId: kills
+      tags: [Operations]
       summary: List the last kills and what they lost, newest first
       description: >-
         Roles: operator, auditor. An outcome changes while its state is recovering.
@@ -1702,6 +1820,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     post:
       operationId: killProcess
+      tags: [Operations]
       summary: Kill a process to test the failover
       description: >-
         Roles: operator. The process must have been started with node.killable. All processes must be ready, and the last kill must have its
@@ -1722,6 +1841,7 @@ paths:
   /v1/calendar:
     get:
       operationId: calendar
+      tags: [Market]
       summary: Get the trading calendar
       description: No login needed.
       x-roles: [public, trader, operator, auditor]
@@ -1731,11 +1851,12 @@ paths:
           description: The current phase, and the planned phases of the next month
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/Calendar'}
+              schema: {$ref: '#/components/schemas/TradingCalendar'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/calendar/override:
     post:
       operationId: overrideDay
+      tags: [Market]
       summary: Change a trading day
       description: >-
         Roles: operator. The actions open and close take effect now. With extend, the market closes later by the given minutes. With holiday,
@@ -1751,11 +1872,12 @@ paths:
           description: The calendar after the change
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/Calendar'}
+              schema: {$ref: '#/components/schemas/TradingCalendar'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/instruments/{symbol}/phase:
     put:
       operationId: changePhase
+      tags: [Instruments]
       summary: Change the phase of an instrument
       description: >-
         Roles: operator. In the phase continuous, orders trade on arrival. In pre-open and in auctions, orders are collected. In halted and
@@ -1778,6 +1900,7 @@ paths:
   /v1/instruments/{symbol}:
     delete:
       operationId: delist
+      tags: [Instruments]
       summary: Delist an instrument permanently
       description: >-
         Roles: operator. All open orders in the instrument are cancelled. Its history and the balances of accounts stay. The symbol cannot be
@@ -1795,6 +1918,7 @@ paths:
   /v1/instruments/{symbol}/orders:
     delete:
       operationId: cancelInstrument
+      tags: [Instruments]
       summary: Cancel all open orders in an instrument
       description: 'Roles: operator. The call cancels the orders of all accounts.'
       x-roles: [operator]
@@ -1810,6 +1934,7 @@ paths:
   /v1/instruments/{symbol}/bookHash:
     post:
       operationId: hashBook
+      tags: [Instruments]
       summary: Make the core hash an order book
       description: >-
         No login needed. The hash goes to all subscribers of the book in the WebSocket of market data. Calls within one second share
@@ -1823,16 +1948,12 @@ paths:
           description: The book was hashed
           content:
             application/json:
-              schema:
-                type: object
-                required: [sequence]
-                additionalProperties: false
-                properties:
-                  sequence: {type: integer, description: Sequence of the message with the hash}
+              schema: {$ref: '#/components/schemas/BookHashed'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/instruments/{symbol}/rules:
     get:
       operationId: rules
+      tags: [Instruments]
       summary: Get the limits, fees and price band of an instrument
       description: No login needed.
       x-roles: [public, trader, operator, auditor]
@@ -1849,6 +1970,7 @@ paths:
   /v1/instruments/{symbol}/limits:
     put:
       operationId: setLimits
+      tags: [Instruments]
       summary: Set limits of an instrument
       description: >-
         Roles: operator. The limits apply to each account from the next order on. An absent limit stays unchanged, null removes it, and 0
@@ -1871,6 +1993,7 @@ paths:
   /v1/instruments/{symbol}/fees:
     put:
       operationId: setFees
+      tags: [Instruments]
       summary: Set the fees of an instrument
       description: 'Roles: operator. The fees apply to new orders. An absent fee stays unchanged.'
       x-roles: [operator]
@@ -1891,6 +2014,7 @@ paths:
   /v1/instruments/{symbol}/matchingPolicy:
     put:
       operationId: setMatchingPolicy
+      tags: [Instruments]
       summary: Set the matching policy of an instrument
       description: 'Roles: operator. The policy applies to all further trades, also to those of open orders.'
       x-roles: [operator]
@@ -1911,6 +2035,7 @@ paths:
   /v1/instruments/{symbol}/priceBand:
     put:
       operationId: setPriceBand
+      tags: [Instruments]
       summary: Set the price band and the collar of an instrument
       description: >-
         Roles: operator. A trade outside the price band does not happen: an auction of two minutes starts in its place. The collar limits how
@@ -1933,6 +2058,7 @@ paths:
   /v1/market:
     get:
       operationId: market
+      tags: [Market]
       summary: Get whether the whole market is halted
       description: No login needed.
       x-roles: [public, trader, operator, auditor]
@@ -1946,6 +2072,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     put:
       operationId: haltMarket
+      tags: [Market]
       summary: Halt or resume the whole market
       description: >-
         Roles: operator. When the market resumes, each instrument returns to its earlier phase, or to the phase that is planned for this time.
@@ -1965,6 +2092,7 @@ paths:
   /v1/market/capacities:
     put:
       operationId: setCapacities
+      tags: [Market]
       summary: Set the capacities of the exchange
       description: >-
         Roles: operator. The exchange rejects orders, accounts and deposits beyond its capacities. A higher capacity needs more memory. An
@@ -1986,6 +2114,7 @@ paths:
     x-group: marketdata
     get:
       operationId: marketInstruments
+      tags: [MarketData]
       summary: List instruments with the statistics of the day
       description: No login needed. The instruments are sorted by symbol.
       security: []
@@ -1994,22 +2123,19 @@ paths:
           in: query
           description: Part of the symbol, in upper or lower case
           schema: {type: string, minLength: 1, maxLength: 32}
-        - name: offset
-          in: query
-          description: Number of instruments to skip
-          schema: {type: integer, minimum: 0, maximum: 1000000, default: 0}
+        - $ref: '#/components/parameters/After'
         - name: limit
           in: query
           description: Maximum number of instruments
-          schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+          schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}
       responses:
         '200': {$ref: '#/components/responses/InstrumentPage'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/marketdata/orderBook/L1:
     x-group: marketdata
     get:
       operationId: orderBookL1
+      tags: [MarketData]
       summary: Get the best bid and the best offer
       description: >-
         No login needed. Without startTime and endTime, the response has the current prices. Otherwise it has past prices, one pair for each
@@ -2022,14 +2148,12 @@ paths:
         - $ref: '#/components/parameters/BookLimit'
       responses:
         '200': {$ref: '#/components/responses/Book'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '410': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/marketdata/orderBook/L2:
     x-group: marketdata
     get:
       operationId: orderBookL2
+      tags: [MarketData]
       summary: Get the order book by price level
       description: >-
         No login needed for five levels. More levels need an access token or an entitlement key in the header Authorization. Without startTime
@@ -2045,15 +2169,12 @@ paths:
         - $ref: '#/components/parameters/BookLimit'
       responses:
         '200': {$ref: '#/components/responses/Book'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '403': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '410': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/marketdata/orderBook/L3:
     x-group: marketdata
     get:
       operationId: orderBookL3
+      tags: [MarketData]
       summary: Get the order book with its single orders
       description: >-
         No login needed for five levels. More levels need an access token or an entitlement key in the header Authorization. Each side starts
@@ -2070,25 +2191,13 @@ paths:
           description: The orders of the current book
           content:
             application/json:
-              schema:
-                type: object
-                required: [symbol, sequence, time, bids, asks]
-                additionalProperties: false
-                properties:
-                  symbol: {type: string}
-                  sequence: {type: integer, description: Sequence of the last change of the book}
-                  time: {type: integer, description: 'Time of that change, microseconds since 1970 UTC'}
-                  bids: {type: array, items: {$ref: '#/components/schemas/BookOrder'}, description: Highest price first}
-                  asks: {type: array, items: {$ref: '#/components/schemas/BookOrder'}, description: Lowest price first}
-        '400': {$ref: '#/components/responses/Refused'}
-        '403': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '410': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
+              schema: {$ref: '#/components/schemas/OrderBookL3'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/marketdata/candles:
     x-group: marketdata
     get:
       operationId: candles
+      tags: [MarketData]
       summary: List candles
       description: No login needed. The response has the newest candles of the requested period. A candle without a trade is left out.
       security: []
@@ -2100,65 +2209,45 @@ paths:
         - name: limit
           in: query
           description: Maximum number of candles
-          schema: {type: integer, minimum: 1, maximum: 5000, default: 500}
+          schema: {type: integer, format: int64, minimum: 1, maximum: 5000, default: 500}
       responses:
         '200':
           description: The candles, oldest first
           content:
             application/json:
-              schema:
-                type: object
-                required: [symbol, resolution, complete, candles]
-                additionalProperties: false
-                properties:
-                  symbol: {type: string}
-                  resolution: {type: integer, description: Length of a candle in seconds}
-                  complete: {type: boolean, description: 'False if older candles may be missing, because the history has not answered'}
-                  candles: {type: array, items: {$ref: '#/components/schemas/Candle'}}
-        '400': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
+              schema: {$ref: '#/components/schemas/Candles'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/marketdata/trades:
     x-group: marketdata
     get:
       operationId: trades
+      tags: [MarketData]
       summary: List trades
       description: >-
         No login needed. Without after, the response has the newest trades of the requested period. To read all trades in pages, set after to
-        0, and then to the id of the last trade of each page.
+        0, and then to next.
       security: []
       parameters:
         - $ref: '#/components/parameters/Symbol'
-        - name: after
-          in: query
-          description: Only trades with a higher id
-          schema: {type: integer, minimum: 0}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only trades with a higher id}
         - $ref: '#/components/parameters/StartTime'
         - $ref: '#/components/parameters/EndTime'
         - name: limit
           in: query
           description: Maximum number of trades
-          schema: {type: integer, minimum: 1, maximum: 4096, default: 100}
+          schema: {type: integer, format: int64, minimum: 1, maximum: 4096, default: 100}
       responses:
         '200':
           description: The trades, oldest first
           content:
             application/json:
-              schema:
-                type: object
-                required: [symbol, complete, trades]
-                additionalProperties: false
-                properties:
-                  symbol: {type: string}
-                  complete: {type: boolean, description: Whether all trades of the requested period are still stored}
-                  trades: {type: array, items: {$ref: '#/components/schemas/Trade'}}
-        '400': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
+              schema: {$ref: '#/components/schemas/Trades'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/analysis/instruments:
     x-group: web
     get:
       operationId: analysisInstruments
+      tags: [Analysis]
       summary: List the instruments of the analysis
       description: No login needed. The instruments are sorted by symbol.
       security: []
@@ -2167,33 +2256,23 @@ paths:
           in: query
           description: Part of the symbol, in upper or lower case
           schema: {type: string, minLength: 1, maxLength: 32}
-        - name: offset
-          in: query
-          description: Number of instruments to skip
-          schema: {type: integer, minimum: 0, maximum: 10000000, default: 0}
+        - $ref: '#/components/parameters/After'
         - name: limit
           in: query
           description: Maximum number of instruments
-          schema: {type: integer, minimum: 0, maximum: 10000, default: 100}
+          schema: {type: integer, format: int64, minimum: 0, maximum: 10000, default: 100}
       responses:
         '200':
           description: A page of instruments, and the number of all that match
           content:
             application/json:
-              schema:
-                type: object
-                required: [total, instruments]
-                additionalProperties: false
-                properties:
-                  total: {type: integer, minimum: 0, description: Number of all instruments that match}
-                  instruments:
-                    type: array
-                    items: {$ref: '#/components/schemas/Instrument'}
-        '400': {$ref: '#/components/responses/Refused'}
+              schema: {$ref: '#/components/schemas/InstrumentPage'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/analysis/companies:
     x-group: web
     get:
       operationId: companies
+      tags: [Analysis]
       summary: List the invented companies of a simulated market
       description: No login needed. Without a simulation, the list is empty.
       security: []
@@ -2202,25 +2281,12 @@ paths:
           description: The companies
           content:
             application/json:
-              schema:
-                type: object
-                required: [companies]
-                additionalProperties: false
-                properties:
-                  companies:
-                    type: array
-                    items:
-                      type: object
-                      required: [symbol, name, sector]
-                      additionalProperties: false
-                      properties:
-                        symbol: {type: string}
-                        name: {type: string}
-                        sector: {type: string}
+              schema: {$ref: '#/components/schemas/Companies'}
   /v1/analysis/states/{symbol}:
     x-group: web
     get:
       operationId: analysisState
+      tags: [Analysis]
       summary: Get the analysis of an instrument
       description: No login needed. The response has the prices of the session, averages, the newest trades and the newest signal of each engine.
       security: []
@@ -2232,18 +2298,17 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/State'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /v1/analysis/candles/{symbol}:
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/analysis/candles:
     x-group: web
     get:
       operationId: analysisCandles
+      tags: [Analysis]
       summary: List the newest candles of an instrument
       description: No login needed. The candles come from the analysis, and older ones from the history.
       security: []
       parameters:
-        - $ref: '#/components/parameters/SymbolInPath'
+        - {name: symbol, in: query, required: true, schema: {$ref: '#/components/schemas/InstrumentSymbol'}, description: Symbol of the instrument}
         - name: period
           in: query
           description: >-
@@ -2257,11 +2322,11 @@ paths:
         - name: resolution
           in: query
           description: Without period, the length of a candle in seconds, as in the market data
-          schema: {type: integer, enum: [60, 300, 3600, 86400, 604800, 2592000]}
+          schema: {type: integer, format: int64, enum: [60, 300, 3600, 86400, 604800, 2592000]}
         - name: endTime
           in: query
-          description: Only candles that start before this time, in microseconds since 1970 UTC
-          schema: {type: integer, minimum: 0, maximum: 9000000000000000}
+          description: Only candles that start before this time
+          schema: {$ref: '#/components/schemas/Timestamp', minimum: 0, maximum: 9000000000000000}
         - name: simulated
           in: query
           description: In a simulated market, adds invented candles of the time before its first start
@@ -2269,29 +2334,19 @@ paths:
         - name: limit
           in: query
           description: Maximum number of candles
-          schema: {type: integer, minimum: 1, maximum: 5000, default: 300}
+          schema: {type: integer, format: int64, minimum: 1, maximum: 5000, default: 300}
       responses:
         '200':
           description: The candles, oldest first
           content:
             application/json:
-              schema:
-                type: object
-                required: [symbol, period, candles]
-                additionalProperties: false
-                properties:
-                  symbol: {type: string}
-                  period: {type: string}
-                  candles:
-                    type: array
-                    items: {$ref: '#/components/schemas/AnalysisCandle'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
+              schema: {$ref: '#/components/schemas/AnalysisCandles'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/analysis/books/{symbol}:
     x-group: web
     get:
       operationId: venueBooks
+      tags: [Analysis]
       summary: Get the order book of another venue
       description: No login needed. The list is empty if no feed follows the instrument, or while the feed waits for a snapshot.
       security: []
@@ -2300,26 +2355,19 @@ paths:
         - name: depth
           in: query
           description: Maximum number of price levels on each side
-          schema: {type: integer, minimum: 1, maximum: 100, default: 20}
+          schema: {type: integer, format: int64, minimum: 1, maximum: 100, default: 20}
       responses:
         '200':
           description: The current books
           content:
             application/json:
-              schema:
-                type: object
-                required: [symbol, books]
-                additionalProperties: false
-                properties:
-                  symbol: {type: string}
-                  books: {type: array, items: {$ref: '#/components/schemas/VenueBook'}}
-        '400': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
+              schema: {$ref: '#/components/schemas/VenueBooks'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/chat/rooms:
     x-group: web
     get:
       operationId: chatRooms
+      tags: [Chat]
       summary: List your rooms of the chat
       description: After this call, other users can add you to their rooms.
       security: [{session: []}]
@@ -2334,6 +2382,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     post:
       operationId: createChatRoom
+      tags: [Chat]
       summary: Create a private room
       description: For verified users. You are its first member and its owner.
       security: [{session: []}]
@@ -2353,12 +2402,13 @@ paths:
     x-group: web
     get:
       operationId: chatMessages
+      tags: [Chat]
       summary: List the messages of a room
       description: For members. A room keeps its newest 200 messages.
       security: [{session: []}]
       parameters:
         - $ref: '#/components/parameters/ChatRoom'
-        - {name: after, in: query, schema: {type: integer, minimum: 0, maximum: 9007199254740991}, description: Only messages with a higher sequence}
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only messages with a higher sequence}
       responses:
         '200':
           description: The messages, oldest first
@@ -2368,6 +2418,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     post:
       operationId: sendChatMessage
+      tags: [Chat]
       summary: Send a message
       description: For members. A message that is sent again with its id is stored once.
       security: [{session: []}]
@@ -2389,6 +2440,7 @@ paths:
     x-group: web
     put:
       operationId: addChatMember
+      tags: [Chat]
       summary: Add a member to a room
       description: For the owner. The user must have opened the chat in the last 30 days.
       security: [{session: []}]
@@ -2404,6 +2456,7 @@ paths:
         default: {$ref: '#/components/responses/Refused'}
     delete:
       operationId: removeChatMember
+      tags: [Chat]
       summary: Remove a member from a room
       description: The owner removes any member. Other members can only leave.
       security: [{session: []}]
@@ -2421,6 +2474,7 @@ paths:
     x-group: web
     get:
       operationId: listNews
+      tags: [Analysis]
       summary: List the newest news
       description: No login needed.
       security: []
@@ -2428,26 +2482,22 @@ paths:
         - name: symbol
           in: query
           description: Only items about this instrument
-          schema: {$ref: '#/components/schemas/Symbol'}
+          schema: {$ref: '#/components/schemas/InstrumentSymbol'}
         - $ref: '#/components/parameters/EndTime'
         - name: limit
           in: query
           description: Maximum number of items
-          schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+          schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}
       responses:
         '200':
           description: The items, newest first
           content:
             application/json:
-              schema:
-                type: object
-                required: [items]
-                additionalProperties: false
-                properties:
-                  items: {type: array, items: {$ref: '#/components/schemas/NewsItem'}}
-        '400': {$ref: '#/components/responses/Refused'}
+              schema: {$ref: '#/components/schemas/News'}
+        default: {$ref: '#/components/responses/Refused'}
     post:
       operationId: sendNews
+      tags: [Analysis]
       summary: Send a news item
       description: For vendors. An item that is sent again is stored once.
       security: [{vendor: []}]
@@ -2462,14 +2512,12 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/NewsItem'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/analysis/signals:
     x-group: web
     get:
       operationId: signals
+      tags: [Analysis]
       summary: List the newest signals
       description: >-
         No login needed. A signal reports that an engine has put an instrument into another class. Without symbol, the server searches
@@ -2479,7 +2527,7 @@ paths:
         - name: symbol
           in: query
           description: Only signals of this instrument
-          schema: {$ref: '#/components/schemas/Symbol'}
+          schema: {$ref: '#/components/schemas/InstrumentSymbol'}
         - name: engine
           in: query
           description: Only signals of this engine, such as range
@@ -2487,27 +2535,19 @@ paths:
         - name: limit
           in: query
           description: Maximum number of signals
-          schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+          schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}
       responses:
         '200':
           description: The signals, newest first
           content:
             application/json:
-              schema:
-                type: object
-                required: [signals]
-                additionalProperties: false
-                properties:
-                  signals:
-                    type: array
-                    items: {$ref: '#/components/schemas/Signal'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
+              schema: {$ref: '#/components/schemas/Signals'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/analysis/signals/explanation:
     x-group: web
     get:
       operationId: explainSignal
+      tags: [Analysis]
       summary: Compute a signal again, and get its inputs
       description: >-
         No login needed. The engine evaluates the states of the signal again, and the server compares the bytes of both results.
@@ -2518,7 +2558,7 @@ paths:
           in: query
           required: true
           description: The instrument
-          schema: {$ref: '#/components/schemas/Symbol'}
+          schema: {$ref: '#/components/schemas/InstrumentSymbol'}
         - name: engine
           in: query
           required: true
@@ -2528,25 +2568,24 @@ paths:
           in: query
           required: true
           description: Number of the tick that caused the signal
-          schema: {type: integer, minimum: 0, maximum: 9007199254740991}
+          schema: {type: integer, format: int64, minimum: 0, maximum: 9007199254740991}
         - name: time
           in: query
           required: true
-          description: Time of that tick, microseconds since 1970 UTC
-          schema: {type: integer, minimum: 0, maximum: 9007199254740991}
+          description: Time of that tick
+          schema: {$ref: '#/components/schemas/Timestamp', minimum: 0, maximum: 9007199254740991}
       responses:
         '200':
           description: The explanation
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SignalExplanation'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/reports/live/accounts:
     x-group: reporting
     get:
       operationId: accountsByRisk
+      tags: [Reports]
       x-roles: [operator, auditor]
       summary: List the accounts with the highest risk
       description: >-
@@ -2561,33 +2600,19 @@ paths:
         - name: limit
           in: query
           description: Maximum number of accounts
-          schema: {type: integer, minimum: 1, maximum: 1000, default: 20}
+          schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 20}
       responses:
         '200':
           description: The accounts, highest risk first
           content:
             application/json:
-              schema:
-                type: object
-                required: [asset, accounts, sequence, since, time]
-                additionalProperties: false
-                properties:
-                  asset: {type: string, description: Quote asset in which accounts are valued}
-                  accounts:
-                    type: array
-                    items: {$ref: '#/components/schemas/AccountRisk'}
-                  sequence: {type: integer, minimum: 0, description: Sequence of the last change that the response includes}
-                  since: {type: integer, minimum: 0, description: 'Price ranges count changes after this sequence, or all changes if it is 0'}
-                  time: {type: integer, minimum: 0, description: 'Time of the last included change, microseconds since 1970 UTC'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '403': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
+              schema: {$ref: '#/components/schemas/AccountRisks'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/reports/live/turnover:
     x-group: reporting
     get:
       operationId: turnover
+      tags: [Reports]
       x-roles: [operator, auditor]
       summary: List the turnover of all instruments
       description: 'Roles: operator, auditor. The instruments are grouped by quote asset, with the highest turnover first.'
@@ -2599,32 +2624,19 @@ paths:
         - name: limit
           in: query
           description: Maximum number of instruments
-          schema: {type: integer, minimum: 1, maximum: 100000, default: 100}
+          schema: {type: integer, format: int64, minimum: 1, maximum: 100000, default: 100}
       responses:
         '200':
           description: The turnover of each instrument
           content:
             application/json:
-              schema:
-                type: object
-                required: [period, instruments, sequence, since, time]
-                additionalProperties: false
-                properties:
-                  period: {type: string, enum: [day, all]}
-                  instruments:
-                    type: array
-                    items: {$ref: '#/components/schemas/Turnover'}
-                  sequence: {type: integer, minimum: 0, description: Sequence of the last change that the response includes}
-                  since: {type: integer, minimum: 0, description: 'Turnover counts trades after this sequence, or all trades if it is 0'}
-                  time: {type: integer, minimum: 0, description: 'Time of the last included change, microseconds since 1970 UTC'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '403': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
+              schema: {$ref: '#/components/schemas/Turnovers'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/history/query:
     x-group: history
     post:
       operationId: queryHistory
+      tags: [History]
       x-roles: [trader, operator, auditor]
       summary: Query the history with SQL
       description: >-
@@ -2634,45 +2646,30 @@ paths:
         required: true
         content:
           application/json:
-            schema:
-              type: object
-              additionalProperties: false
-              required: [sql]
-              properties:
-                sql: {type: string, minLength: 1, maxLength: 20000, description: "The query, such as SELECT * FROM trades WHERE day = '2026-12-22' LIMIT 10"}
-                limit: {type: integer, minimum: 1, maximum: 1000000, description: Maximum number of rows. The server may have a lower maximum}
+            schema: {$ref: '#/components/schemas/HistoryQuery'}
       responses:
         '200':
           description: The rows. Decimals and times are text
           content:
             application/json:
-              schema:
-                type: object
-                required: [columns, rows, complete]
-                additionalProperties: false
-                properties:
-                  columns: {type: array, items: {type: string}, description: Names of the columns}
-                  rows: {type: array, items: {type: array}, description: The values of each row in the order of the columns}
-                  complete: {type: boolean, description: 'Whether these are all rows. If not, there were more than the maximum'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '422': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
+              schema: {$ref: '#/components/schemas/HistoryRows'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/reports/trades:
     x-group: reporting
     get:
       operationId: tradeHistory
+      tags: [Reports]
       x-roles: [trader, operator, auditor]
       summary: List all executions, newest first
       description: >-
-        Roles: trader, operator, auditor. Traders see only their own accounts. The report goes back for years. For the next page, set before to
+        Roles: trader, operator, auditor. Traders see only their own accounts. The report goes back for years. For the next page, set after to
         next. The last page has no next.
       parameters:
         - {$ref: '#/components/parameters/ReportAccount'}
         - {$ref: '#/components/parameters/ReportSymbol'}
         - {$ref: '#/components/parameters/ReportStart'}
         - {$ref: '#/components/parameters/ReportEnd'}
-        - {$ref: '#/components/parameters/ReportBefore'}
+        - {$ref: '#/components/parameters/ReportAfter'}
         - {$ref: '#/components/parameters/ReportLimit'}
         - {$ref: '#/components/parameters/ReportFormat'}
       responses:
@@ -2680,31 +2677,26 @@ paths:
           description: A page of executions
           content:
             application/json:
-              schema:
-                type: object
-                required: [rows, sequence, time]
-                additionalProperties: false
-                properties:
-                  rows: {type: array, items: {$ref: '#/components/schemas/ReportedTrade'}}
-                  next: {type: string, description: Use it as before to get the next page. Missing on the last page}
-                  sequence: {type: integer, description: Sequence of the last change that the report includes}
-                  time: {type: integer, description: 'Time of that change, microseconds since 1970 UTC'}
+              schema: {$ref: '#/components/schemas/TradeHistory'}
+            text/csv:
+              schema: {$ref: '#/components/schemas/Csv'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/reports/orders:
     x-group: reporting
     get:
       operationId: orderHistory
+      tags: [Reports]
       x-roles: [trader, operator, auditor]
       summary: List all orders, newest first
       description: >-
-        Roles: trader, operator, auditor. Traders see only their own accounts. The report goes back for years. For the next page, set before to
+        Roles: trader, operator, auditor. Traders see only their own accounts. The report goes back for years. For the next page, set after to
         next. The last page has no next.
       parameters:
         - {$ref: '#/components/parameters/ReportAccount'}
         - {$ref: '#/components/parameters/ReportSymbol'}
         - {$ref: '#/components/parameters/ReportStart'}
         - {$ref: '#/components/parameters/ReportEnd'}
-        - {$ref: '#/components/parameters/ReportBefore'}
+        - {$ref: '#/components/parameters/ReportAfter'}
         - {$ref: '#/components/parameters/ReportLimit'}
         - {$ref: '#/components/parameters/ReportFormat'}
       responses:
@@ -2712,20 +2704,15 @@ paths:
           description: A page of orders
           content:
             application/json:
-              schema:
-                type: object
-                required: [rows, sequence, time]
-                additionalProperties: false
-                properties:
-                  rows: {type: array, items: {$ref: '#/components/schemas/ReportedOrder'}}
-                  next: {type: string, description: Use it as before to get the next page. Missing on the last page}
-                  sequence: {type: integer, description: Sequence of the last change that the report includes}
-                  time: {type: integer, description: 'Time of that change, microseconds since 1970 UTC'}
+              schema: {$ref: '#/components/schemas/OrderHistory'}
+            text/csv:
+              schema: {$ref: '#/components/schemas/Csv'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/reports/tax:
     x-group: reporting
     get:
       operationId: taxReport
+      tags: [Reports]
       x-roles: [trader, operator, auditor]
       summary: List the realised gains of an account
       description: >-
@@ -2742,19 +2729,15 @@ paths:
           description: The sales of the period, at most 10,000, with one row for each lot
           content:
             application/json:
-              schema:
-                type: object
-                required: [rows, sequence, time]
-                additionalProperties: false
-                properties:
-                  rows: {type: array, items: {$ref: '#/components/schemas/RealisedGain'}}
-                  sequence: {type: integer, description: Sequence of the last change that the report includes}
-                  time: {type: integer, description: 'Time of that change, microseconds since 1970 UTC'}
+              schema: {$ref: '#/components/schemas/TaxReport'}
+            text/csv:
+              schema: {$ref: '#/components/schemas/Csv'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/reports/settlement:
     x-group: reporting
     get:
       operationId: settlementReport
+      tags: [Reports]
       x-roles: [trader, operator, auditor]
       summary: List what each account gets and pays for the trades of a day
       description: >-
@@ -2769,19 +2752,15 @@ paths:
           description: One row for each account and asset
           content:
             application/json:
-              schema:
-                type: object
-                required: [rows, sequence, time]
-                additionalProperties: false
-                properties:
-                  rows: {type: array, items: {$ref: '#/components/schemas/SettlementAmount'}}
-                  sequence: {type: integer, description: Sequence of the last change that the report includes}
-                  time: {type: integer, description: 'Time of that change, microseconds since 1970 UTC'}
+              schema: {$ref: '#/components/schemas/SettlementReport'}
+            text/csv:
+              schema: {$ref: '#/components/schemas/Csv'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/reports/customers:
     x-group: reporting
     get:
       operationId: customerReport
+      tags: [Reports]
       x-roles: [trader, operator, auditor]
       summary: List what the customers of firms have bought and sold
       description: >-
@@ -2798,30 +2777,26 @@ paths:
           description: One row for each account and asset
           content:
             application/json:
-              schema:
-                type: object
-                required: [rows, sequence, time]
-                additionalProperties: false
-                properties:
-                  rows: {type: array, items: {$ref: '#/components/schemas/CustomerTurnover'}}
-                  sequence: {type: integer, description: Sequence of the last change that the report includes}
-                  time: {type: integer, description: 'Time of that change, microseconds since 1970 UTC'}
+              schema: {$ref: '#/components/schemas/CustomerReport'}
+            text/csv:
+              schema: {$ref: '#/components/schemas/Csv'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/reports/execution:
     x-group: reporting
     get:
       operationId: bestExecutionReport
+      tags: [Reports]
       x-roles: [trader, operator, auditor]
       summary: Compare the prices of orders with the market at their arrival
       description: >-
         Roles: trader, operator, auditor. Traders see only their own accounts. The touch is the best price of the other side when the order
-        arrived. Orders without a trade or without a touch are not listed. For the next page, set before to next.
+        arrived. Orders without a trade or without a touch are not listed. For the next page, set after to next.
       parameters:
         - {$ref: '#/components/parameters/ReportAccount'}
         - {$ref: '#/components/parameters/ReportSymbol'}
         - {$ref: '#/components/parameters/ReportStart'}
         - {$ref: '#/components/parameters/ReportEnd'}
-        - {$ref: '#/components/parameters/ReportBefore'}
+        - {$ref: '#/components/parameters/ReportAfter'}
         - {$ref: '#/components/parameters/ReportLimit'}
         - {$ref: '#/components/parameters/ReportFormat'}
       responses:
@@ -2829,20 +2804,15 @@ paths:
           description: A page of orders, newest first
           content:
             application/json:
-              schema:
-                type: object
-                required: [rows, sequence, time]
-                additionalProperties: false
-                properties:
-                  rows: {type: array, items: {$ref: '#/components/schemas/ExecutionQuality'}}
-                  next: {type: string, description: Use it as before to get the next page. Missing on the last page}
-                  sequence: {type: integer, description: Sequence of the last change that the report includes}
-                  time: {type: integer, description: 'Time of that change, microseconds since 1970 UTC'}
+              schema: {$ref: '#/components/schemas/BestExecutionReport'}
+            text/csv:
+              schema: {$ref: '#/components/schemas/Csv'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/reports/compliance:
     x-group: reporting
     get:
       operationId: complianceReport
+      tags: [Reports]
       x-roles: [operator, auditor]
       summary: List trading that an auditor should look at
       description: 'Roles: operator, auditor. Without a time, the report has the last 24 hours of the exchange. docs/guides/reports.md explains the checks.'
@@ -2860,19 +2830,15 @@ paths:
           description: The findings, newest first
           content:
             application/json:
-              schema:
-                type: object
-                required: [rows, sequence, time]
-                additionalProperties: false
-                properties:
-                  rows: {type: array, items: {$ref: '#/components/schemas/Finding'}}
-                  sequence: {type: integer, description: Sequence of the last change that the report includes}
-                  time: {type: integer, description: 'Time of that change, microseconds since 1970 UTC'}
+              schema: {$ref: '#/components/schemas/ComplianceReport'}
+            text/csv:
+              schema: {$ref: '#/components/schemas/Csv'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/reports/reconciliation:
     x-group: reporting
     get:
       operationId: reconciliationReport
+      tags: [Reports]
       x-roles: [operator, auditor]
       summary: Compare the balances of the exchange with the reports
       description: >-
@@ -2886,22 +2852,16 @@ paths:
           description: The balances with a difference, at most 10,000
           content:
             application/json:
-              schema:
-                type: object
-                required: [rows, compared, after, sequence, time]
-                additionalProperties: false
-                properties:
-                  rows: {type: array, items: {$ref: '#/components/schemas/ComparedBalance'}}
-                  compared: {type: integer, description: Number of balances of the exchange}
-                  after: {type: integer, description: Sequence after which the balances were compared}
-                  sequence: {type: integer, description: Sequence of the last change that the report includes}
-                  time: {type: integer, description: 'Time of that change, microseconds since 1970 UTC'}
+              schema: {$ref: '#/components/schemas/ReconciliationReport'}
+            text/csv:
+              schema: {$ref: '#/components/schemas/Csv'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/ticks:
     x-group: data
     servers: [{url: "http://localhost:9402", description: The port for vendors of a process with data.feed=http}]
     post:
       operationId: postTicks
+      tags: [Feeds]
       summary: Send ticks to the analysis
       description: >-
         For vendors. The header Bourse-Vendor has the name of the vendor, and Authorization has Bearer and its token from data.http.tokens.
@@ -2917,31 +2877,14 @@ paths:
           description: The accepted ticks are in the replay log and its copy
           content:
             application/json:
-              schema:
-                type: object
-                additionalProperties: false
-                required: [lines, accepted, repeated, rejected, lastSequence, late, faults]
-                properties:
-                  lines: {type: integer, description: Lines that were read}
-                  accepted: {type: integer}
-                  repeated: {type: integer, description: Ticks whose sequence had arrived before}
-                  rejected: {type: integer}
-                  lastSequence: {type: integer, description: Last sequence of the vendor}
-                  late: {type: array, items: {type: integer}, description: Lines of trades that are too late for their bars}
-                  faults:
-                    type: array
-                    items:
-                      type: object
-                      required: [line, reason]
-                      properties:
-                        line: {type: integer}
-                        reason: {type: string}
+              schema: {$ref: '#/components/schemas/TickReceipt'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/cluster:
     x-group: management
     servers: [{url: "http://localhost:9080", description: The management port of each process}]
     get:
       operationId: cluster
+      tags: [Management]
       summary: Get the state of the cluster
       description: >-
         No login needed. The response has the members of the cluster, the owner and the lag of each partition, and the last failover of each
@@ -2949,29 +2892,28 @@ paths:
       security: []
       responses:
         '200': {$ref: '#/components/responses/Document'}
-        '503': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/admin/instruments:
     x-group: management
     servers: [{url: "http://localhost:9080", description: The management port of each process}]
     get:
       operationId: clusterInstruments
+      tags: [Management]
       summary: List the instruments of the analysis
       description: No login needed. The response has a page of instruments, and their total number.
       security: []
       parameters:
-        - name: offset
-          in: query
-          description: Number of instruments to skip
-          schema: {type: integer, minimum: 0, maximum: 2147483647, default: 0}
+        - $ref: '#/components/parameters/After'
         - name: limit
           in: query
           description: Maximum number of instruments
-          schema: {type: integer, minimum: 0, maximum: 10000, default: 100}
+          schema: {type: integer, format: int64, minimum: 0, maximum: 10000, default: 100}
       responses:
         '200': {$ref: '#/components/responses/InstrumentPage'}
-        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Refused'}
     post:
       operationId: addClusterInstrument
+      tags: [Management]
       summary: Add an instrument to the analysis
       description: >-
         The header Authorization must have Bearer and the token of the setting management.token. Prices and quantities get the decimals of
@@ -2981,30 +2923,20 @@ paths:
         required: true
         content:
           application/json:
-            schema:
-              type: object
-              additionalProperties: false
-              required: [symbol]
-              properties:
-                symbol: {type: string, description: '1 to 64 printable ASCII characters except comma and double quote and backslash'}
-                tickSize: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: step of prices. Default: 0.01'}
-                lotSize: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: step of quantities. Default: 1'}
-                referencePrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: a recent price'}
+            schema: {$ref: '#/components/schemas/NewClusterInstrument'}
       responses:
         '201':
           description: The new instrument
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Instrument'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '403': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/admin/instruments/{symbol}:
     x-group: management
     servers: [{url: "http://localhost:9080", description: The management port of each process}]
     delete:
       operationId: removeClusterInstrument
+      tags: [Management]
       summary: Remove an instrument from the analysis
       description: The header Authorization must have Bearer and the token of the setting management.token.
       security: []
@@ -3016,9 +2948,7 @@ paths:
           schema: {type: string}
       responses:
         '204': {description: The instrument was removed}
-        '401': {$ref: '#/components/responses/Refused'}
-        '403': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Refused'}
 # Messages of WebSocket clients, by the group that answers them and by their type.
 x-messages:
   gateway:
@@ -3045,15 +2975,16 @@ components:
   parameters:
     ChatRoom: {name: room, in: path, required: true, schema: {type: string, pattern: '^[a-z0-9-]{1,36}$', description: floor or the id of a room}, description: The room}
     ChatMember: {name: user, in: path, required: true, schema: {type: string, pattern: '^[a-z0-9._~-]{1,64}$', description: the name of a user}, description: The member}
-    FirmAccount: {name: account, in: query, schema: {type: integer, minimum: 1, maximum: 4194303}, description: An account of your firm. You can omit it if you have only one}
-    Firm: {name: firm, in: path, required: true, schema: {type: integer, minimum: 1, maximum: 4194303}, description: Number of the firm}
+    FirmAccount: {name: account, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: An account of your firm. You can omit it if you have only one}
+    Firm: {name: firm, in: path, required: true, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Number of the firm}
     Member: {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the member}
-    ReportAccount: {name: account, in: query, schema: {type: integer, minimum: 0, maximum: 4194303}, description: Number of an account or a firm. Traders can omit it}
+    ReportAccount: {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: Number of an account or a firm. Traders can omit it}
     ReportSymbol: {name: symbol, in: query, schema: {type: string, minLength: 1, maxLength: 16}, description: Only this instrument}
-    ReportStart: {name: startTime, in: query, schema: {type: integer, format: int64, minimum: 0}, description: Start in microseconds since 1970 UTC}
-    ReportEnd: {name: endTime, in: query, schema: {type: integer, format: int64, minimum: 0}, description: 'End in microseconds since 1970 UTC, exclusive'}
-    ReportBefore: {name: before, in: query, schema: {type: string, pattern: '^\d{1,16}\.\d{1,18}$'}, description: 'Only rows before this one, given as time and number with a point between'}
-    ReportLimit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 10000, default: 100}, description: Maximum number of rows}
+    ReportStart: {name: startTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: Start of the period}
+    ReportEnd: {name: endTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: 'End of the period, exclusive'}
+    ReportAfter: {name: after, in: query, schema: {type: string, pattern: '^\d{1,16}\.\d{1,18}$'}, description: 'The next of the page before: the time and number of its last row, with a point between'}
+    After: {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: The next of the page before}
+    ReportLimit: {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 10000, default: 100}, description: Maximum number of rows}
     ReportFormat: {name: format, in: query, schema: {type: string, enum: [json, csv], default: json}, description: Format of the response. CSV has a header line}
     Symbol:
       name: symbol
@@ -3065,37 +2996,43 @@ components:
       name: depth
       in: query
       description: Maximum number of price levels on each side. More than 5 need an access token or an entitlement key
-      schema: {type: integer, minimum: 1, maximum: 50, default: 5}
+      schema: {type: integer, format: int64, minimum: 1, maximum: 50, default: 5}
     StartTime:
       name: startTime
       in: query
-      description: Start of the period, microseconds since 1970 UTC
-      schema: {type: integer, minimum: 0, maximum: 9007199254740991}
+      description: Start of the period
+      schema: {$ref: '#/components/schemas/Timestamp', minimum: 0, maximum: 9007199254740991}
     EndTime:
       name: endTime
       in: query
-      description: End of the period, exclusive, microseconds since 1970 UTC
-      schema: {type: integer, minimum: 0, maximum: 9007199254740991}
+      description: End of the period, exclusive
+      schema: {$ref: '#/components/schemas/Timestamp', minimum: 0, maximum: 9007199254740991}
     BookLimit:
       name: limit
       in: query
       description: Maximum number of past books. The newest ones of the period are returned
-      schema: {type: integer, minimum: 1, maximum: 600, default: 100}
+      schema: {type: integer, format: int64, minimum: 1, maximum: 600, default: 100}
     Resolution:
       name: resolution
       in: query
       required: true
       description: Length of a candle in seconds. 604800 is a week from Monday, 2592000 is a calendar month
-      schema: {type: integer, enum: [1, 60, 300, 3600, 86400, 604800, 2592000]}
+      schema: {type: integer, format: int64, enum: [1, 60, 300, 3600, 86400, 604800, 2592000]}
     SymbolInPath:
       name: symbol
       in: path
       required: true
       description: Symbol of the instrument
-      schema: {$ref: '#/components/schemas/Symbol'}
+      schema: {$ref: '#/components/schemas/InstrumentSymbol'}
   responses:
     Refused:
       description: The error. Nothing was changed, except maybe after the code unknown-outcome
+      headers:
+        X-Request-Id: {schema: {type: string}, description: 'Id of the request, as in all answers'}
+        RateLimit-Limit: {schema: {type: integer, format: int64}, description: 'Calls that can be made in a burst, as in all answers of limited calls'}
+        RateLimit-Remaining: {schema: {type: integer, format: int64}, description: Calls that can still be made at once}
+        RateLimit-Reset: {schema: {type: integer, format: int64}, description: Seconds until all calls of a burst are available again}
+        Retry-After: {schema: {type: integer, format: int64}, description: Seconds after which the request can be repeated}
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -3108,15 +3045,7 @@ components:
       description: A page of instruments, and the number of all that match
       content:
         application/json:
-          schema:
-            type: object
-            required: [total, instruments]
-            additionalProperties: false
-            properties:
-              total: {type: integer, minimum: 0, description: Number of all instruments that match}
-              instruments:
-                type: array
-                items: {$ref: '#/components/schemas/Instrument'}
+          schema: {$ref: '#/components/schemas/InstrumentPage'}
     Document:
       description: A JSON object. The description of the call has its content
       content:
@@ -3125,11 +3054,12 @@ components:
   schemas:
     # The description of a text with a pattern also ends its error message: "... allowed is DESCRIPTION".
     # It is therefore a noun phrase in lower case.
+    # Each value has one type, because generators make a wrapper class of several. x-also names what the server accepts besides.
     Positive:
       description: a decimal number above 0, with at most 20 digits before and 20 after the point
-      type: [string, number]
+      type: string
+      x-also: number
       pattern: '^(?=.*[1-9])\d{1,20}(\.\d{1,20})?$'
-      exclusiveMinimum: 0
     OrderName:
       description: 'the id of an order, or client: and its clientOrderId'
       type: string
@@ -3140,37 +3070,53 @@ components:
       pattern: '^[ -~]{1,36}$'
     Whole:
       description: a whole number, 0 or more
-      type: [string, integer]
-      pattern: '^\d{1,19}$'
+      type: integer
+      format: int64
+      x-also: string
       minimum: 0
     PositiveWhole:
       description: a whole number above 0
-      type: [string, integer]
-      pattern: '^(?=.*[1-9])\d{1,19}$'
+      type: integer
+      format: int64
+      x-also: string
       minimum: 1
     Limit:
       description: a decimal number, 0 to allow nothing, or null for no limit
-      type: [string, number, 'null']
+      type: [string, 'null']
+      x-also: number
       pattern: '^\d{1,20}(\.\d{1,20})?$'
-      minimum: 0
     WholeLimit:
       description: a whole number, 0 to allow nothing, or null for no limit
-      type: [string, integer, 'null']
-      pattern: '^\d{1,19}$'
+      type: [integer, 'null']
+      format: int64
+      x-also: string
       minimum: 0
+    Id:
+      description: an id, which is a whole number above 0 as text
+      type: string
+      x-also: number
+      pattern: '^[1-9]\d{0,18}$'
+    Cursor:
+      description: the next of the page before, or a whole number
+      type: string
+      x-also: number
+      pattern: '^\d{1,18}$'
+    Timestamp:
+      description: Microseconds since 1970 UTC. A request can also give an ISO 8601 text, such as 2026-03-02T14:30:00Z
+      type: integer
+      format: int64
+      x-also: date-time
     LimitText:
       description: Decimal number as text. 0 allows nothing, and null means no limit
       type: [string, 'null']
-    Time:
+    ServerTime:
       type: object
-      additionalProperties: false
       required: [time]
       properties:
-        time: {type: integer, description: Microseconds since 1970 UTC}
+        time: {$ref: '#/components/schemas/Timestamp'}
     Nothing:
       description: An empty object
       type: object
-      additionalProperties: false
     Credentials:
       type: object
       additionalProperties: false
@@ -3197,25 +3143,24 @@ components:
     User:
       description: Lists of users have no sessions and no keyList. A new user has only user and role
       type: object
-      additionalProperties: false
       required: [user, role]
       properties:
         user: {type: string}
         role: {type: string}
-        creationTime: {type: integer, description: 'Time of creation, microseconds since 1970 UTC'}
+        creationTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of creation'}
         enabled: {type: boolean, description: Whether the user can log in and use its keys}
-        keys: {type: integer, description: Number of API keys}
-        account: {type: integer, description: Account number. Missing if the user has no account}
-        sessions: {type: integer, description: Number of sessions}
+        keys: {type: integer, format: int64, description: Number of API keys}
+        account: {type: integer, format: int64, description: Account number. Missing if the user has no account}
+        sessions: {type: integer, format: int64, description: Number of sessions}
         keyList: {type: array, items: {$ref: '#/components/schemas/Key'}}
-        firm: {type: integer, description: Number of the firm. Only for its members}
+        firm: {type: integer, format: int64, description: Number of the firm. Only for its members}
     Users:
       type: object
-      additionalProperties: false
       required: [total, users]
       properties:
-        total: {type: integer, description: Number of all users}
+        total: {type: integer, format: int64, description: Number of all users}
         users: {type: array, items: {$ref: '#/components/schemas/User'}}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
     RoleChange:
       type: object
       additionalProperties: false
@@ -3237,49 +3182,44 @@ components:
         keepKeys: {type: boolean, default: false, description: Whether the API keys of the user stay valid}
     NewPassword:
       type: object
-      additionalProperties: false
       properties:
         password: {type: string, description: The generated password. Missing if the request had a password}
     SessionsEnded:
       type: object
-      additionalProperties: false
       required: [endedSessions]
       properties:
-        endedSessions: {type: integer}
+        endedSessions: {type: integer, format: int64}
     Audit:
       type: object
-      additionalProperties: false
       required: [entries]
       properties:
         entries: {type: array, items: {$ref: '#/components/schemas/AuditEntry'}}
-        next: {type: integer, description: Use it as after to get the next page. Missing on the last page}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
     AuditEntry:
       type: object
-      additionalProperties: false
       required: [number, time, user, role, credential, address, call, parameters]
       properties:
-        number: {type: integer, description: Entries are numbered from 1}
-        time: {type: integer, description: 'Time of the call, microseconds since 1970 UTC'}
+        number: {type: integer, format: int64, description: Entries are numbered from 1}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of the call'}
         user: {type: string, description: 'The caller. For a login or a registration, the name in the request'}
         role: {type: string}
         credential: {type: string, description: 'session: or key: and its id. Empty if the caller was not logged in'}
         address: {type: string, description: IP address of the client}
         call: {type: string, description: The operationId of the call}
         parameters: {type: object, description: 'Parameters and body of the call, without secrets'}
-        status: {type: integer, description: HTTP status. Missing if the result is unknown}
+        status: {type: integer, format: int64, description: HTTP status. Missing if the result is unknown}
         code: {type: string, description: Code of the error. Missing if the call succeeded}
         oldValue: {type: object, description: 'What the call has changed, before the call'}
         newValue: {type: object, description: 'What the call has changed, after the call'}
     AuditCheck:
       type: object
-      additionalProperties: false
       required: [intact, last, hash]
       properties:
         intact: {type: boolean, description: Whether all checked entries are as they were written}
-        last: {type: integer, description: Number of the last entry that is as it was written}
+        last: {type: integer, format: int64, description: Number of the last entry that is as it was written}
         hash: {type: string, description: Hash of this entry}
-        next: {type: integer, description: Use it as after for the next check. Missing if there are no more entries}
-        broken: {type: integer, description: Number of the first entry that is not as it was written}
+        next: {type: string, description: Use it as after for the next check. Missing if there are no more entries}
+        broken: {type: integer, format: int64, description: Number of the first entry that is not as it was written}
         fault: {type: string, description: What is wrong}
     Refresh:
       type: object
@@ -3289,18 +3229,16 @@ components:
         refreshToken: {type: string, maxLength: 256, description: The newest refresh token of the session}
     Tokens:
       type: object
-      additionalProperties: false
-      required: [user, role, accessToken, tokenType, expiresIn]
+      required: [user, role, accessToken, tokenType, expiresInSeconds]
       properties:
         user: {type: string}
         role: {type: string, enum: [trader, operator, auditor]}
         accessToken: {type: string, description: 'Token for the header Authorization, after Bearer'}
         refreshToken: {type: string, description: 'Token that gets the next tokens, once. With the header Bourse-Page, it is in a cookie instead'}
         tokenType: {type: string, description: Always Bearer}
-        expiresIn: {type: integer, description: Lifetime of the access token in seconds}
+        expiresInSeconds: {type: integer, format: int64, description: Lifetime of the access token in seconds}
     EndedSessions:
       type: object
-      additionalProperties: false
       required: [key, statement]
       properties:
         key: {type: string, description: 'Public key that verifies the list and access tokens, as base64url'}
@@ -3321,36 +3259,33 @@ components:
           type: array
           maxItems: 20
           items: {type: string, minLength: 1, maxLength: 64}
-        expireTime: {type: integer, format: int64, minimum: 1, description: 'Microseconds since 1970 UTC. Default: the key does not expire'}
+        expireTime: {$ref: '#/components/schemas/Timestamp', minimum: 1, description: 'Default: the key does not expire'}
     Key:
       type: object
-      additionalProperties: false
       required: [key, label, creationTime, scopes, addresses]
       properties:
         key: {type: string, description: 'Id of the key, for the header Bourse-Key'}
         label: {type: string}
-        creationTime: {type: integer, description: 'Time of creation, microseconds since 1970 UTC'}
+        creationTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of creation'}
         scopes: {type: array, items: {type: string}}
         addresses: {type: array, items: {type: string}, description: Addresses from which the key can be used. Empty for all addresses}
-        expireTime: {type: integer, description: 'Time from which the key is rejected, microseconds since 1970 UTC. Missing if it does not expire'}
+        expireTime: {$ref: '#/components/schemas/Timestamp', description: 'Time from which the key is rejected. Missing if it does not expire'}
     Keys:
       type: object
-      additionalProperties: false
       required: [keys]
       properties:
         keys: {type: array, items: {$ref: '#/components/schemas/Key'}}
     KeyWithSecret:
       type: object
-      additionalProperties: false
       required: [key, secret, label, creationTime, scopes, addresses]
       properties:
         key: {type: string, description: 'Id of the key, for the header Bourse-Key'}
         secret: {type: string, description: 'Secret for signatures, as base64url. It is not shown again'}
         label: {type: string}
-        creationTime: {type: integer, description: 'Time of creation, microseconds since 1970 UTC'}
+        creationTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of creation'}
         scopes: {type: array, items: {type: string}}
         addresses: {type: array, items: {type: string}, description: Addresses from which the key can be used. Empty for all addresses}
-        expireTime: {type: integer, description: 'Time from which the key is rejected, microseconds since 1970 UTC. Missing if it does not expire'}
+        expireTime: {$ref: '#/components/schemas/Timestamp', description: 'Time from which the key is rejected. Missing if it does not expire'}
     NewOrder:
       type: object
       additionalProperties: false
@@ -3365,7 +3300,7 @@ components:
         stopPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: trade price that activates a stop order'}
         displayQuantity: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: part that the book shows. Default: all'}
         minimumQuantity: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: quantity that must trade at once'}
-        expireTime: {$ref: '#/components/schemas/PositiveWhole', description: 'a time above 0 in microseconds since 1970 UTC, for gtd or as the deadline for the arrival of an ioc order'}
+        expireTime: {$ref: '#/components/schemas/Timestamp', minimum: 1, description: 'End of a gtd order, or the deadline for the arrival of an ioc order'}
         funds: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: highest cost of a market buy, or the budget'}
         amount: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: money to buy or sell for, in place of a quantity'}
         stopLimitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: limit of an oco order after its stop price'}
@@ -3373,7 +3308,7 @@ components:
         takeProfitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: price at which the bought shares are offered'}
         stopLossPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: stop price at which the bought shares are sold'}
         stopLossLimitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: limit of the sale after the stop-loss price'}
-        trailingBps: {type: integer, minimum: 1, maximum: 5000, description: Trailing distance in basis points of the best price}
+        trailingBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: Trailing distance in basis points of the best price}
         postOnly: {type: boolean, description: 'Whether the order is rejected if it would trade at once. Default: false'}
         selfTradePrevention:
           description: Order to cancel if the new order would trade with another order of your account
@@ -3381,7 +3316,7 @@ components:
           enum: [cancel-resting, cancel-incoming, cancel-both]
           default: cancel-resting
         clientOrderId: {$ref: '#/components/schemas/OwnId'}
-        account: {type: integer, minimum: 1, maximum: 4194303, description: An account of your firm. It takes precedence over the parameter}
+        account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: An account of your firm. It takes precedence over the parameter}
     Replacement:
       type: object
       additionalProperties: false
@@ -3391,48 +3326,45 @@ components:
         stopPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new stop price of a waiting stop or oco order'}
     OrderAnswer:
       type: object
-      additionalProperties: false
       required: [id, sequence]
       properties:
         id: {type: string}
         clientOrderId: {type: string}
         symbol: {type: string}
-        creationTime: {type: integer, description: 'Time of creation, microseconds since 1970 UTC'}
-        quantity: {$ref: '#/components/schemas/Decimal', description: 'Total quantity, in units of the base asset'}
-        filledQuantity: {$ref: '#/components/schemas/Decimal'}
-        remainingQuantity: {$ref: '#/components/schemas/Decimal', description: Open quantity}
-        averagePrice: {$ref: '#/components/schemas/Decimal', description: Rounded average price of the filled quantity. Missing if nothing is filled}
-        value: {$ref: '#/components/schemas/Decimal', description: 'Value of the filled quantity in the quote asset, without fee'}
-        fee: {$ref: '#/components/schemas/Decimal', description: Fee so far in the quote asset}
+        creationTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of creation'}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: 'Total quantity, in units of the base asset'}
+        filledQuantity: {$ref: '#/components/schemas/DecimalText'}
+        remainingQuantity: {$ref: '#/components/schemas/DecimalText', description: Open quantity}
+        averagePrice: {$ref: '#/components/schemas/DecimalText', description: Rounded average price of the filled quantity. Missing if nothing is filled}
+        value: {$ref: '#/components/schemas/DecimalText', description: 'Value of the filled quantity in the quote asset, without fee'}
+        fee: {$ref: '#/components/schemas/DecimalText', description: Fee so far in the quote asset}
         status: {type: string, enum: [new, filled, cancelled], description: 'A new order is open, maybe partly filled'}
         cancelReason: {type: string, description: 'Reason why the open quantity was cancelled, such as requested or expired'}
-        sequence: {type: integer, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
         repeated: {type: boolean, description: True if the order was placed before. Otherwise missing}
     OrderPreview:
       description: A rejected order has only the problem, and an accepted one all other fields
       type: object
-      additionalProperties: false
       required: [accepted]
       properties:
         accepted: {type: boolean, description: Whether the exchange would accept the order now}
         problem: {$ref: '#/components/schemas/Problem'}
-        quantity: {$ref: '#/components/schemas/Decimal', description: 'Total quantity, also for an amount'}
-        filledQuantity: {$ref: '#/components/schemas/Decimal', description: 'Quantity that would trade at once'}
-        remainingQuantity: {$ref: '#/components/schemas/Decimal', description: 'Quantity that would stay open'}
-        cancelledQuantity: {$ref: '#/components/schemas/Decimal', description: 'Quantity that would be cancelled'}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: 'Total quantity, also for an amount'}
+        filledQuantity: {$ref: '#/components/schemas/DecimalText', description: 'Quantity that would trade at once'}
+        remainingQuantity: {$ref: '#/components/schemas/DecimalText', description: 'Quantity that would stay open'}
+        cancelledQuantity: {$ref: '#/components/schemas/DecimalText', description: 'Quantity that would be cancelled'}
         fills: {type: array, items: {$ref: '#/components/schemas/PreviewFill'}, description: The first ten price levels}
-        averagePrice: {$ref: '#/components/schemas/Decimal', description: 'Missing if nothing would trade'}
-        value: {$ref: '#/components/schemas/Decimal', description: 'Value of the trades, without fee'}
-        fee: {$ref: '#/components/schemas/Decimal', description: 'Fee of the trades'}
-        total: {$ref: '#/components/schemas/Decimal', description: 'Value plus fee for a buy, and minus fee for a sell'}
-        held: {$ref: '#/components/schemas/Decimal', description: 'Money that a buy needs, or shares that a sell needs'}
+        averagePrice: {$ref: '#/components/schemas/DecimalText', description: 'Missing if nothing would trade'}
+        value: {$ref: '#/components/schemas/DecimalText', description: 'Value of the trades, without fee'}
+        fee: {$ref: '#/components/schemas/DecimalText', description: 'Fee of the trades'}
+        total: {$ref: '#/components/schemas/DecimalText', description: 'Value plus fee for a buy, and minus fee for a sell'}
+        held: {$ref: '#/components/schemas/DecimalText', description: 'Money that a buy needs, or shares that a sell needs'}
     PreviewFill:
       type: object
-      additionalProperties: false
       required: [price, quantity]
       properties:
-        price: {$ref: '#/components/schemas/Decimal'}
-        quantity: {$ref: '#/components/schemas/Decimal'}
+        price: {$ref: '#/components/schemas/DecimalText'}
+        quantity: {$ref: '#/components/schemas/DecimalText'}
     OrderBatch:
       type: object
       additionalProperties: false
@@ -3456,26 +3388,24 @@ components:
         price: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new price'}
         quantity: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new total quantity'}
         stopPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new stop price'}
-        account: {type: integer, minimum: 1, maximum: 4194303, description: An account of your firm. It takes precedence over the parameter}
+        account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: An account of your firm. It takes precedence over the parameter}
     BatchCancellation:
       type: object
       additionalProperties: false
       required: [id]
       properties:
         id: {$ref: '#/components/schemas/OrderName'}
-        account: {type: integer, minimum: 1, maximum: 4194303, description: An account of your firm. It takes precedence over the parameter}
+        account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: An account of your firm. It takes precedence over the parameter}
     BatchResults:
       type: object
-      additionalProperties: false
       required: [results]
       properties:
         results: {type: array, items: {$ref: '#/components/schemas/BatchResult'}}
     BatchResult:
       type: object
-      additionalProperties: false
       required: [status]
       properties:
-        status: {type: integer, description: HTTP status of the single call}
+        status: {type: integer, format: int64, description: HTTP status of the single call}
         order: {type: object, description: Response of the single call. Missing if the command was rejected}
         problem: {$ref: '#/components/schemas/Problem'}
     CancelAfter:
@@ -3483,35 +3413,31 @@ components:
       additionalProperties: false
       required: [seconds]
       properties:
-        seconds: {type: integer, minimum: 0, maximum: 86400, description: Time until the cancellation. 0 turns the switch off}
+        seconds: {type: integer, format: int64, minimum: 0, maximum: 86400, description: Time until the cancellation. 0 turns the switch off}
     CancelTime:
       type: object
-      additionalProperties: false
       required: [time]
       properties:
-        time: {type: integer, description: 'Time of the exchange, microseconds since 1970 UTC'}
-        cancelTime: {type: integer, description: Time of the cancellation. Missing if the switch is off}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of the exchange'}
+        cancelTime: {$ref: '#/components/schemas/Timestamp', description: Time of the cancellation. Missing if the switch is off}
     CancelAnswer:
       type: object
-      additionalProperties: false
       required: [id, status, sequence]
       properties:
         id: {type: string}
         clientOrderId: {type: string}
         status: {type: string, enum: [new, filled, cancelled]}
-        filledQuantity: {$ref: '#/components/schemas/Decimal'}
-        cancelledQuantity: {$ref: '#/components/schemas/Decimal'}
-        sequence: {type: integer, description: Sequence of the last change that the call has caused}
+        filledQuantity: {$ref: '#/components/schemas/DecimalText'}
+        cancelledQuantity: {$ref: '#/components/schemas/DecimalText'}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
     Cancelled:
       type: object
-      additionalProperties: false
       required: [cancelledOrders, sequence]
       properties:
-        cancelledOrders: {type: integer}
-        sequence: {type: integer, description: Sequence of the last change that the call has caused}
+        cancelledOrders: {type: integer, format: int64}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
     Order:
       type: object
-      additionalProperties: false
       required: [id, symbol, side, orderType, timeInForce, postOnly, quantity, filledQuantity, remainingQuantity, status, creationTime, updateTime]
       properties:
         id: {type: string}
@@ -3521,45 +3447,43 @@ components:
         orderType: {type: string, enum: [limit, market, stop, stop-limit, oco]}
         timeInForce: {type: string, enum: [gtc, day, gtd, ioc, fok, fok-budget]}
         postOnly: {type: boolean}
-        price: {$ref: '#/components/schemas/Decimal', description: Limit price. Missing if the order has none}
-        stopPrice: {$ref: '#/components/schemas/Decimal'}
-        amount: {$ref: '#/components/schemas/Decimal', description: 'Money to buy or sell for, in place of a quantity'}
-        stopLimitPrice: {$ref: '#/components/schemas/Decimal', description: 'Limit of an oco order after its stop price'}
-        trailingDistance: {$ref: '#/components/schemas/Decimal', description: 'Distance at which a stop follows the best price'}
-        takeProfitPrice: {$ref: '#/components/schemas/Decimal', description: 'Price at which the bought shares are offered'}
-        stopLossPrice: {$ref: '#/components/schemas/Decimal', description: 'Stop price at which the bought shares are sold'}
-        stopLossLimitPrice: {$ref: '#/components/schemas/Decimal', description: 'Limit of the sale after the stop-loss price'}
-        trailingBps: {type: integer, minimum: 1, maximum: 5000, description: Trailing distance in basis points of the best price}
+        price: {$ref: '#/components/schemas/DecimalText', description: Limit price. Missing if the order has none}
+        stopPrice: {$ref: '#/components/schemas/DecimalText'}
+        amount: {$ref: '#/components/schemas/DecimalText', description: 'Money to buy or sell for, in place of a quantity'}
+        stopLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of an oco order after its stop price'}
+        trailingDistance: {$ref: '#/components/schemas/DecimalText', description: 'Distance at which a stop follows the best price'}
+        takeProfitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Price at which the bought shares are offered'}
+        stopLossPrice: {$ref: '#/components/schemas/DecimalText', description: 'Stop price at which the bought shares are sold'}
+        stopLossLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of the sale after the stop-loss price'}
+        trailingBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: Trailing distance in basis points of the best price}
         parentId: {type: string, description: Id of the bracket order whose shares this order sells}
         triggered: {type: boolean, description: True if a trade has reached the stop price. Otherwise missing}
         cancelOnDisconnect: {type: boolean, description: True if the order ends with its connection. Otherwise missing}
-        displayQuantity: {$ref: '#/components/schemas/Decimal', description: Part that the order book shows. Missing if it shows all}
-        minimumQuantity: {$ref: '#/components/schemas/Decimal', description: Quantity that had to trade at once}
-        expireTime: {type: integer, description: 'End of a gtd order or deadline of an ioc order, microseconds since 1970 UTC'}
-        funds: {$ref: '#/components/schemas/Decimal', description: 'Highest cost of a market buy, or the budget'}
+        displayQuantity: {$ref: '#/components/schemas/DecimalText', description: Part that the order book shows. Missing if it shows all}
+        minimumQuantity: {$ref: '#/components/schemas/DecimalText', description: Quantity that had to trade at once}
+        expireTime: {$ref: '#/components/schemas/Timestamp', description: 'End of a gtd order or deadline of an ioc order'}
+        funds: {$ref: '#/components/schemas/DecimalText', description: 'Highest cost of a market buy, or the budget'}
         selfTradePrevention: {type: string, enum: [cancel-incoming, cancel-both], description: Missing for the default cancel-resting}
-        quantity: {$ref: '#/components/schemas/Decimal', description: 'Total quantity, in units of the base asset'}
-        filledQuantity: {$ref: '#/components/schemas/Decimal'}
-        remainingQuantity: {$ref: '#/components/schemas/Decimal', description: Open quantity}
-        averagePrice: {$ref: '#/components/schemas/Decimal', description: Rounded average price of the filled quantity. Missing if nothing is filled}
-        value: {$ref: '#/components/schemas/Decimal', description: 'Value of the filled quantity in the quote asset, without fee'}
-        fee: {$ref: '#/components/schemas/Decimal', description: Fee so far in the quote asset}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: 'Total quantity, in units of the base asset'}
+        filledQuantity: {$ref: '#/components/schemas/DecimalText'}
+        remainingQuantity: {$ref: '#/components/schemas/DecimalText', description: Open quantity}
+        averagePrice: {$ref: '#/components/schemas/DecimalText', description: Rounded average price of the filled quantity. Missing if nothing is filled}
+        value: {$ref: '#/components/schemas/DecimalText', description: 'Value of the filled quantity in the quote asset, without fee'}
+        fee: {$ref: '#/components/schemas/DecimalText', description: Fee so far in the quote asset}
         status: {type: string, enum: [new, filled, cancelled], description: 'A new order is open, maybe partly filled'}
         cancelReason: {type: string, description: 'Reason why the open quantity was cancelled, such as requested or expired'}
-        creationTime: {type: integer, description: 'Time of creation, microseconds since 1970 UTC'}
-        updateTime: {type: integer, description: 'Time of the last change, microseconds since 1970 UTC'}
-        account: {type: integer, description: Account number. Only for accounts of firms}
+        creationTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of creation'}
+        updateTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of the last change'}
+        account: {type: integer, format: int64, description: Account number. Only for accounts of firms}
     Orders:
       type: object
-      additionalProperties: false
       required: [orders, sequence]
       properties:
         orders: {type: array, items: {$ref: '#/components/schemas/Order'}}
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
-        sequence: {type: integer, description: Sequence of the last change that the response includes}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
     Execution:
       type: object
-      additionalProperties: false
       required: [id, orderId, symbol, side, time, sequence, match, orderType, price, quantity, remainingQuantity, value, fee, liquidity]
       properties:
         id: {type: string, description: The sequence as text}
@@ -3567,69 +3491,94 @@ components:
         clientOrderId: {type: string}
         symbol: {type: string}
         side: {type: string, enum: [buy, sell]}
-        time: {type: integer, description: Microseconds since 1970 UTC}
-        sequence: {type: integer, description: Sequence of the execution}
+        time: {$ref: '#/components/schemas/Timestamp'}
+        sequence: {type: integer, format: int64, description: Sequence of the execution}
         match: {type: string, description: Number of the match. The executions of both orders have it}
         orderType: {type: string, enum: [limit, market, stop, stop-limit, oco]}
-        price: {$ref: '#/components/schemas/Decimal'}
-        quantity: {$ref: '#/components/schemas/Decimal', description: 'Traded quantity, in units of the base asset'}
-        remainingQuantity: {$ref: '#/components/schemas/Decimal', description: Open quantity of the order after the execution}
-        value: {$ref: '#/components/schemas/Decimal', description: 'In the quote asset, without fee'}
-        fee: {$ref: '#/components/schemas/Decimal', description: In the quote asset}
+        price: {$ref: '#/components/schemas/DecimalText'}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: 'Traded quantity, in units of the base asset'}
+        remainingQuantity: {$ref: '#/components/schemas/DecimalText', description: Open quantity of the order after the execution}
+        value: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, without fee'}
+        fee: {$ref: '#/components/schemas/DecimalText', description: In the quote asset}
         liquidity: {type: string, enum: [maker, taker, auction], description: A maker order was in the book before}
-        account: {type: integer, description: Account number. Only for accounts of firms}
-    Events:
+        account: {type: integer, format: int64, description: Account number. Only for accounts of firms}
+    AccountEvents:
       type: object
-      additionalProperties: false
       required: [events, forgotten, sequence]
       properties:
-        events: {type: array, items: {$ref: '#/components/schemas/Event'}}
-        next: {type: integer, description: Use it as after to get the next page. Missing on the last page}
-        forgotten: {type: integer, description: Events up to this sequence are no longer stored}
-        sequence: {type: integer, description: Sequence of the last change that the response includes}
-    Event:
-      description: Further fields depend on the event. docs/reference/protocol/exchange-ws.md lists them
+        events: {type: array, items: {$ref: '#/components/schemas/AccountEvent'}}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        forgotten: {type: integer, format: int64, description: Events up to this sequence are no longer stored}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
+    AccountEvent:
+      description: The optional fields depend on the event. docs/reference/protocol/exchange-ws.md lists them
       type: object
       required: [event, sequence, time, orderId, symbol, side]
       properties:
         event: {type: string, enum: [accepted, executed, replaced, triggered, cancelled]}
-        sequence: {type: integer, description: Sequence of the event}
-        time: {type: integer, description: Microseconds since 1970 UTC}
+        sequence: {type: integer, format: int64, description: Sequence of the event}
+        time: {$ref: '#/components/schemas/Timestamp'}
         orderId: {type: string}
         clientOrderId: {type: string, description: Missing if the order has none}
         symbol: {type: string}
         side: {type: string, enum: [buy, sell]}
-        account: {type: integer, description: Account number. Only for accounts of firms}
+        account: {type: integer, format: int64, description: Account number. Only for accounts of firms}
+        price: {$ref: '#/components/schemas/DecimalText', description: 'Price of the execution, or the limit of the order'}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: 'Traded or cancelled quantity, or the total quantity of an accepted or replaced order'}
+        remainingQuantity: {$ref: '#/components/schemas/DecimalText', description: Open quantity of the order after the event}
+        orderType: {type: string, enum: [limit, market, stop, stop-limit, oco]}
+        timeInForce: {type: string, enum: [gtc, day, gtd, ioc, fok, fok-budget]}
+        postOnly: {type: boolean}
+        stopPrice: {$ref: '#/components/schemas/DecimalText'}
+        displayQuantity: {$ref: '#/components/schemas/DecimalText', description: Part that the order book shows. Missing if it shows all}
+        amount: {$ref: '#/components/schemas/DecimalText', description: 'Money to buy or sell for, in place of a quantity'}
+        stopLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of an oco order after its stop price'}
+        trailingDistance: {$ref: '#/components/schemas/DecimalText', description: 'Distance at which a stop follows the best price'}
+        trailingBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: Trailing distance in basis points of the best price}
+        takeProfitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Price at which the bought shares are offered'}
+        stopLossPrice: {$ref: '#/components/schemas/DecimalText', description: 'Stop price at which the bought shares are sold'}
+        stopLossLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of the sale after the stop-loss price'}
+        parentId: {type: string, description: Id of the bracket order whose shares this order sells}
+        triggered: {type: boolean, description: True if a trade has reached the stop price. Otherwise missing}
+        cancelOnDisconnect: {type: boolean, description: True if the order ends with its connection. Otherwise missing}
+        minimumQuantity: {$ref: '#/components/schemas/DecimalText', description: Quantity that had to trade at once}
+        funds: {$ref: '#/components/schemas/DecimalText', description: 'Highest cost of a market buy, or the budget'}
+        expireTime: {$ref: '#/components/schemas/Timestamp', description: 'End of a gtd order or deadline of an ioc order'}
+        selfTradePrevention: {type: string, enum: [cancel-incoming, cancel-both], description: Missing for the default cancel-resting}
+        match: {type: string, description: Number of the match. The executions of both orders have it}
+        value: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, without fee'}
+        fee: {$ref: '#/components/schemas/DecimalText', description: In the quote asset}
+        liquidity: {type: string, enum: [maker, taker, auction], description: A maker order was in the book before}
+        reason: {type: string, description: 'Why the quantity was cancelled, such as requested or expired'}
+        keptPriority: {type: boolean, description: Whether a replaced order kept its place in the queue}
+        automatic: {type: boolean, description: True if the exchange itself replaced the order. Otherwise missing}
     Executions:
       type: object
-      additionalProperties: false
       required: [executions, forgotten, sequence]
       properties:
         executions: {type: array, items: {$ref: '#/components/schemas/Execution'}}
-        next: {type: integer, description: Use it as after to get the next page. Missing on the last page}
-        forgotten: {type: integer, description: Executions up to this sequence are no longer stored}
-        sequence: {type: integer, description: Sequence of the last change that the response includes}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        forgotten: {type: integer, format: int64, description: Executions up to this sequence are no longer stored}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
     Balance:
       type: object
-      additionalProperties: false
       required: [asset, available, held]
       properties:
         asset: {type: string}
-        available: {$ref: '#/components/schemas/Decimal', description: Amount for new orders and withdrawals}
-        held: {$ref: '#/components/schemas/Decimal', description: Amount that is reserved for open orders}
+        available: {$ref: '#/components/schemas/DecimalText', description: Amount for new orders and withdrawals}
+        held: {$ref: '#/components/schemas/DecimalText', description: Amount that is reserved for open orders}
     Account:
       type: object
-      additionalProperties: false
       required: [account, verification, killed, closed, balances, sequence]
       properties:
-        account: {type: integer, description: Account number}
+        account: {type: integer, format: int64, description: Account number}
         verification: {type: string, enum: [none, pending, verified, rejected, suspended], description: Only verified accounts can trade and withdraw}
         killed: {type: boolean, description: Whether the kill switch is engaged}
         closed: {type: boolean, description: Whether the account is closed permanently}
         balances: {type: array, items: {$ref: '#/components/schemas/Balance'}}
-        sequence: {type: integer, description: Sequence of the last change that the response includes}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
         name: {type: string, description: Only for firms and their accounts}
-        firm: {type: integer, description: Number of the firm}
+        firm: {type: integer, format: int64, description: Number of the firm}
         block: {type: boolean, description: Whether the account allocates its trades}
         unallocated: {type: array, items: {$ref: '#/components/schemas/Unallocated'}, description: Only for block accounts}
     FirmTerms:
@@ -3638,20 +3587,18 @@ components:
       required: [name, maxAccounts]
       properties:
         name: {$ref: '#/components/schemas/OwnId'}
-        maxAccounts: {type: integer, minimum: 0, maximum: 2000000, description: Maximum number of accounts. Closed ones count}
+        maxAccounts: {type: integer, format: int64, minimum: 0, maximum: 2000000, description: Maximum number of accounts. Closed ones count}
     Firm:
       type: object
-      additionalProperties: false
       required: [firm, name, accounts, maxAccounts, killed]
       properties:
-        firm: {type: integer, description: Number of the firm}
+        firm: {type: integer, format: int64, description: Number of the firm}
         name: {type: string}
-        accounts: {type: integer, description: Number of accounts}
-        maxAccounts: {type: integer}
+        accounts: {type: integer, format: int64, description: Number of accounts}
+        maxAccounts: {type: integer, format: int64}
         killed: {type: boolean}
     Firms:
       type: object
-      additionalProperties: false
       required: [firms]
       properties:
         firms: {type: array, items: {$ref: '#/components/schemas/Firm'}}
@@ -3670,38 +3617,34 @@ components:
         accounts: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/NewFirmAccount'}}
     FirmAccount:
       type: object
-      additionalProperties: false
       required: [account, name, firm, block, verification, killed, closed]
       properties:
-        account: {type: integer}
+        account: {type: integer, format: int64}
         name: {type: string}
-        firm: {type: integer, description: Number of the firm}
+        firm: {type: integer, format: int64, description: Number of the firm}
         block: {type: boolean, description: Whether the account allocates its trades}
         verification: {type: string}
         killed: {type: boolean}
         closed: {type: boolean}
     FirmAccounts:
       type: object
-      additionalProperties: false
       required: [accounts]
       properties:
-        firm: {type: integer, description: Number of the firm}
+        firm: {type: integer, format: int64, description: Number of the firm}
         name: {type: string, description: Name of the firm}
         role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
         accounts: {type: array, items: {$ref: '#/components/schemas/FirmAccount'}}
-        next: {type: integer}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
     FirmResult:
       type: object
-      additionalProperties: false
       required: [status]
       properties:
-        status: {type: integer, description: '201 if it is new, 200 if it was repeated, or the status of the problem'}
+        status: {type: integer, format: int64, description: '201 if it is new, 200 if it was repeated, or the status of the problem'}
         account: {$ref: '#/components/schemas/FirmAccount'}
         allocation: {$ref: '#/components/schemas/Allocation'}
         problem: {$ref: '#/components/schemas/Problem'}
     FirmResults:
       type: object
-      additionalProperties: false
       required: [results]
       properties:
         results: {type: array, items: {$ref: '#/components/schemas/FirmResult'}}
@@ -3711,7 +3654,7 @@ components:
       required: [role]
       properties:
         role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
-        accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, minimum: 1, maximum: 4194303}, description: Only these accounts}
+        accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Only these accounts}
         allAccounts: {type: boolean, description: Ends the restriction if accounts is missing}
     NewFirmMember:
       type: object
@@ -3721,39 +3664,36 @@ components:
         user: {type: string, minLength: 1, maxLength: 32, description: Name of the new user}
         password: {type: string, maxLength: 1000, description: A new password has 12 to 128 characters}
         role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
-        accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, minimum: 1, maximum: 4194303}, description: Only these accounts. Missing for the whole firm}
+        accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Only these accounts. Missing for the whole firm}
     FirmMember:
       type: object
-      additionalProperties: false
       required: [user, firm, role]
       properties:
         user: {type: string}
-        firm: {type: integer, description: Number of the firm}
+        firm: {type: integer, format: int64, description: Number of the firm}
         role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
-        accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, minimum: 1, maximum: 4194303}, description: Only these accounts. Missing for the whole firm}
+        accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Only these accounts. Missing for the whole firm}
     FirmMembers:
       type: object
-      additionalProperties: false
       required: [members]
       properties:
         members: {type: array, items: {$ref: '#/components/schemas/FirmMember'}}
     Unallocated:
       type: object
-      additionalProperties: false
       required: [symbol, side, quantity, value, fee, averagePrice]
       properties:
         symbol: {type: string}
         side: {type: string, enum: [buy, sell]}
-        quantity: {$ref: '#/components/schemas/Decimal'}
-        value: {$ref: '#/components/schemas/Decimal'}
-        fee: {$ref: '#/components/schemas/Decimal'}
-        averagePrice: {$ref: '#/components/schemas/Decimal'}
+        quantity: {$ref: '#/components/schemas/DecimalText'}
+        value: {$ref: '#/components/schemas/DecimalText'}
+        fee: {$ref: '#/components/schemas/DecimalText'}
+        averagePrice: {$ref: '#/components/schemas/DecimalText'}
     NewAllocation:
       type: object
       additionalProperties: false
       required: [receiver, quantity, reference]
       properties:
-        receiver: {type: integer, minimum: 1, maximum: 4194303, description: 'An account of your firm, or another firm for a give-up'}
+        receiver: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: 'An account of your firm, or another firm for a give-up'}
         quantity: {$ref: '#/components/schemas/Positive'}
         reference: {$ref: '#/components/schemas/OwnId'}
     NewAllocations:
@@ -3761,7 +3701,7 @@ components:
       additionalProperties: false
       required: [account, symbol, side, allocations]
       properties:
-        account: {type: integer, minimum: 1, maximum: 4194303, description: The block account}
+        account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: The block account}
         symbol: {type: string, minLength: 1, maxLength: 16}
         side: {type: string, enum: [buy, sell]}
         allocations: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/NewAllocation'}}
@@ -3771,40 +3711,38 @@ components:
       required: [status]
       properties:
         status: {type: string, enum: [booked, refused, cancelled]}
-        receiver: {type: integer, minimum: 1, maximum: 4194303, description: The account that gets the trades. Needed for booked}
+        receiver: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: The account that gets the trades. Needed for booked}
     Allocation:
       type: object
-      additionalProperties: false
       required: [id, reference, firm, account, receiver, status, symbol, side, quantity, value, fee, averagePrice]
       properties:
         id: {type: string}
         reference: {type: string}
-        firm: {type: integer, description: The executing firm}
-        account: {type: integer, description: The block account}
-        receiver: {type: integer, description: 'The receiving account, or the firm of a give-up that is not booked'}
+        firm: {type: integer, format: int64, description: The executing firm}
+        account: {type: integer, format: int64, description: The block account}
+        receiver: {type: integer, format: int64, description: 'The receiving account, or the firm of a give-up that is not booked'}
         status: {type: string, enum: [pending, booked, refused, cancelled]}
         symbol: {type: string}
         side: {type: string, enum: [buy, sell]}
-        quantity: {$ref: '#/components/schemas/Decimal'}
-        value: {$ref: '#/components/schemas/Decimal'}
-        fee: {$ref: '#/components/schemas/Decimal'}
-        averagePrice: {$ref: '#/components/schemas/Decimal'}
+        quantity: {$ref: '#/components/schemas/DecimalText'}
+        value: {$ref: '#/components/schemas/DecimalText'}
+        fee: {$ref: '#/components/schemas/DecimalText'}
+        averagePrice: {$ref: '#/components/schemas/DecimalText'}
         repeated: {type: boolean, description: True if the request was made before}
     Allocations:
       type: object
-      additionalProperties: false
       required: [allocations, sequence]
       properties:
         allocations: {type: array, items: {$ref: '#/components/schemas/Allocation'}}
-        sequence: {type: integer}
-        next: {type: string}
+        sequence: {type: integer, format: int64}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
     KillSwitch:
       type: object
       additionalProperties: false
       required: [engaged]
       properties:
         engaged: {type: boolean, description: 'true engages the kill switch, false releases it'}
-    Document:
+    IdentityDocument:
       type: object
       additionalProperties: false
       required: [type, country, fileName, bytes, sha256]
@@ -3815,7 +3753,7 @@ components:
         fileName: {type: string, minLength: 1, maxLength: 200}
         bytes: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: size of the file in bytes'}
         sha256: {type: string, pattern: '^[0-9a-f]{64}$', description: a SHA-256 digest of the file as 64 hexadecimal digits in lower case}
-    File:
+    DocumentUpload:
       type: object
       additionalProperties: false
       required: [content]
@@ -3823,13 +3761,11 @@ components:
         content: {type: string, minLength: 1, description: The file as Base64}
     PreferenceNames:
       type: object
-      additionalProperties: false
       required: [names]
       properties:
         names: {type: array, items: {type: string}}
     Preference:
       type: object
-      additionalProperties: false
       required: [name]
       properties:
         name: {type: string}
@@ -3842,15 +3778,13 @@ components:
         content: {type: string, minLength: 1, maxLength: 65536, description: JSON as text}
     FileStored:
       type: object
-      additionalProperties: false
       required: [fileName, bytes, sha256]
       properties:
         fileName: {type: string}
-        bytes: {type: integer}
+        bytes: {type: integer, format: int64}
         sha256: {type: string}
     DocumentFile:
       type: object
-      additionalProperties: false
       required: [type, fileName, content]
       properties:
         type: {type: string, description: Such as passport}
@@ -3858,66 +3792,62 @@ components:
         content: {type: string, description: The file as Base64}
     DocumentKept:
       type: object
-      additionalProperties: false
       required: [type, country, expires, fileName, bytes, sha256]
       properties:
         type: {type: string}
         country: {type: string, description: Country code of two letters}
         expires: {type: string, description: Date such as 2030-01-31. Empty if it was not given}
         fileName: {type: string}
-        bytes: {type: integer, description: Size of the file in bytes}
+        bytes: {type: integer, format: int64, description: Size of the file in bytes}
         sha256: {type: string, description: SHA-256 digest of the file in hexadecimal}
     NewAccount:
       type: object
       additionalProperties: false
       required: [documents]
       properties:
-        documents: {type: array, minItems: 1, maxItems: 10, items: {$ref: '#/components/schemas/Document'}}
+        documents: {type: array, minItems: 1, maxItems: 10, items: {$ref: '#/components/schemas/IdentityDocument'}}
     Position:
       type: object
-      additionalProperties: false
       required: [symbol, quantity, boughtQuantity, boughtValue, soldQuantity, soldValue, openBuyQuantity, openSellQuantity, fees,
         asset, cost, value, realisedProfit, unrealisedProfit, dayProfit]
       properties:
         symbol: {type: string}
-        quantity: {$ref: '#/components/schemas/Decimal', description: 'Bought and deposited, minus sold and withdrawn'}
-        boughtQuantity: {$ref: '#/components/schemas/Decimal'}
-        boughtValue: {$ref: '#/components/schemas/Decimal', description: 'In the quote asset, without fees'}
-        soldQuantity: {$ref: '#/components/schemas/Decimal'}
-        soldValue: {$ref: '#/components/schemas/Decimal', description: 'In the quote asset, without fees'}
-        openBuyQuantity: {$ref: '#/components/schemas/Decimal', description: Open quantity of buy orders}
-        openSellQuantity: {$ref: '#/components/schemas/Decimal', description: Open quantity of sell orders}
-        fees: {$ref: '#/components/schemas/Decimal', description: Paid fees in the quote asset}
-        averagePrice: {$ref: '#/components/schemas/Decimal', description: 'cost divided by quantity, rounded. Missing without a quantity or a trade'}
-        markPrice: {$ref: '#/components/schemas/Decimal', description: 'Price of the last trade. Missing before the first'}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: 'Bought and deposited, minus sold and withdrawn'}
+        boughtQuantity: {$ref: '#/components/schemas/DecimalText'}
+        boughtValue: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, without fees'}
+        soldQuantity: {$ref: '#/components/schemas/DecimalText'}
+        soldValue: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, without fees'}
+        openBuyQuantity: {$ref: '#/components/schemas/DecimalText', description: Open quantity of buy orders}
+        openSellQuantity: {$ref: '#/components/schemas/DecimalText', description: Open quantity of sell orders}
+        fees: {$ref: '#/components/schemas/DecimalText', description: Paid fees in the quote asset}
+        averagePrice: {$ref: '#/components/schemas/DecimalText', description: 'cost divided by quantity, rounded. Missing without a quantity or a trade'}
+        markPrice: {$ref: '#/components/schemas/DecimalText', description: 'Price of the last trade. Missing before the first'}
         asset: {type: string, description: The quote asset}
-        cost: {$ref: '#/components/schemas/Decimal', description: 'What the held quantity has cost, without fees'}
-        value: {$ref: '#/components/schemas/Decimal', description: 'The held quantity at the price of the last trade'}
-        realisedProfit: {$ref: '#/components/schemas/Decimal', description: 'Profit of sales against the average price, minus all fees'}
-        unrealisedProfit: {$ref: '#/components/schemas/Decimal', description: 'value minus cost'}
-        dayProfit: {$ref: '#/components/schemas/Decimal', description: 'Change of both profits in this trading day'}
+        cost: {$ref: '#/components/schemas/DecimalText', description: 'What the held quantity has cost, without fees'}
+        value: {$ref: '#/components/schemas/DecimalText', description: 'The held quantity at the price of the last trade'}
+        realisedProfit: {$ref: '#/components/schemas/DecimalText', description: 'Profit of sales against the average price, minus all fees'}
+        unrealisedProfit: {$ref: '#/components/schemas/DecimalText', description: 'value minus cost'}
+        dayProfit: {$ref: '#/components/schemas/DecimalText', description: 'Change of both profits in this trading day'}
     PositionTotal:
       type: object
-      additionalProperties: false
       required: [asset, cost, value, realisedProfit, unrealisedProfit, dayProfit, cash, equity]
       properties:
         asset: {type: string, description: The quote asset}
-        cost: {$ref: '#/components/schemas/Decimal', description: 'What the held quantity has cost, without fees'}
-        value: {$ref: '#/components/schemas/Decimal', description: 'The held quantity at the price of the last trade'}
-        realisedProfit: {$ref: '#/components/schemas/Decimal', description: 'Profit of sales against the average price, minus all fees'}
-        unrealisedProfit: {$ref: '#/components/schemas/Decimal', description: 'value minus cost'}
-        dayProfit: {$ref: '#/components/schemas/Decimal', description: 'Change of both profits in this trading day'}
-        cash: {$ref: '#/components/schemas/Decimal', description: 'Balance of the asset, available and held'}
-        equity: {$ref: '#/components/schemas/Decimal', description: 'cash plus value'}
+        cost: {$ref: '#/components/schemas/DecimalText', description: 'What the held quantity has cost, without fees'}
+        value: {$ref: '#/components/schemas/DecimalText', description: 'The held quantity at the price of the last trade'}
+        realisedProfit: {$ref: '#/components/schemas/DecimalText', description: 'Profit of sales against the average price, minus all fees'}
+        unrealisedProfit: {$ref: '#/components/schemas/DecimalText', description: 'value minus cost'}
+        dayProfit: {$ref: '#/components/schemas/DecimalText', description: 'Change of both profits in this trading day'}
+        cash: {$ref: '#/components/schemas/DecimalText', description: 'Balance of the asset, available and held'}
+        equity: {$ref: '#/components/schemas/DecimalText', description: 'cash plus value'}
     Positions:
       type: object
-      additionalProperties: false
       required: [positions, totals, since, sequence]
       properties:
         positions: {type: array, items: {$ref: '#/components/schemas/Position'}}
         totals: {type: array, items: {$ref: '#/components/schemas/PositionTotal'}, description: Sums for each quote asset}
-        since: {type: integer, description: 'Only trades after this sequence are counted, or all trades if it is 0. Open orders are complete'}
-        sequence: {type: integer, description: Sequence of the last change that the response includes}
+        since: {type: integer, format: int64, description: 'Only trades after this sequence are counted, or all trades if it is 0. Open orders are complete'}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
     Deposit:
       type: object
       additionalProperties: false
@@ -3937,28 +3867,26 @@ components:
         reference: {$ref: '#/components/schemas/OwnId'}
     Transfer:
       type: object
-      additionalProperties: false
       required: [id, account, type, status, asset, amount, reference, creationTime, updateTime]
       properties:
         id: {type: string, description: Id of the transfer}
-        account: {type: integer, description: Account number}
+        account: {type: integer, format: int64, description: Account number}
         type: {type: string, enum: [deposit, withdrawal]}
         status: {type: string, enum: [requested, approved, paid, refused], description: requested waits for approval and approved for the payment service}
         asset: {type: string}
-        amount: {$ref: '#/components/schemas/Decimal'}
+        amount: {$ref: '#/components/schemas/DecimalText'}
         reference: {type: string}
-        creationTime: {type: integer, description: 'Time of the request, microseconds since 1970 UTC'}
-        updateTime: {type: integer, description: 'Time of the last change, microseconds since 1970 UTC'}
+        creationTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of the request'}
+        updateTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of the last change'}
         reason: {type: string, description: Reason for the last change. Missing if none was given}
         corrects: {type: string, description: Id of the transfer that this one corrects. Otherwise missing}
     Transfers:
       type: object
-      additionalProperties: false
       required: [transfers, sequence]
       properties:
         transfers: {type: array, items: {$ref: '#/components/schemas/Transfer'}}
-        next: {type: string, description: Use it as before to get the next page. Missing on the last page}
-        sequence: {type: integer, description: Sequence of the last change that the response includes}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
     TransferChange:
       type: object
       additionalProperties: false
@@ -3979,60 +3907,56 @@ components:
       additionalProperties: false
       required: [amount]
       properties:
-        amount: {type: [string, number], pattern: '^\d{1,20}(\.\d{1,20})?$', minimum: 0, description: 'a decimal number, or 0 if an operator approves each transfer'}
+        amount: {type: string, x-also: number, pattern: '^\d{1,20}(\.\d{1,20})?$', description: 'a decimal number, or 0 if an operator approves each transfer'}
     ApprovalLimitSet:
       type: object
-      additionalProperties: false
       required: [amount]
       properties:
-        amount: {$ref: '#/components/schemas/Decimal'}
+        amount: {$ref: '#/components/schemas/DecimalText'}
     ApprovalLimitChanged:
       type: object
-      additionalProperties: false
       required: [asset, before, after, sequence]
       properties:
         asset: {type: string}
         before: {$ref: '#/components/schemas/ApprovalLimitSet'}
         after: {$ref: '#/components/schemas/ApprovalLimitSet'}
-        sequence: {type: integer, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
     Transferred:
       type: object
-      additionalProperties: false
       required: [id, account, type, status, asset, amount, reference, creationTime, updateTime, available, held, sequence]
       properties:
         id: {type: string, description: Id of the transfer}
-        account: {type: integer, description: Account number}
+        account: {type: integer, format: int64, description: Account number}
         type: {type: string, enum: [deposit, withdrawal]}
         status: {type: string, enum: [requested, approved, paid, refused], description: requested waits for approval and approved for the payment service}
         asset: {type: string}
-        amount: {$ref: '#/components/schemas/Decimal'}
+        amount: {$ref: '#/components/schemas/DecimalText'}
         reference: {type: string}
-        creationTime: {type: integer, description: 'Time of the request, microseconds since 1970 UTC'}
-        updateTime: {type: integer, description: 'Time of the last change, microseconds since 1970 UTC'}
+        creationTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of the request'}
+        updateTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of the last change'}
         reason: {type: string, description: Reason for the last change. Missing if none was given}
         corrects: {type: string, description: Id of the transfer that this one corrects. Otherwise missing}
-        available: {$ref: '#/components/schemas/Decimal', description: Balance for new orders and withdrawals}
-        held: {$ref: '#/components/schemas/Decimal', description: Balance that is reserved for open orders and withdrawals}
-        sequence: {type: integer, description: Sequence of the last change that the call has caused}
+        available: {$ref: '#/components/schemas/DecimalText', description: Balance for new orders and withdrawals}
+        held: {$ref: '#/components/schemas/DecimalText', description: Balance that is reserved for open orders and withdrawals}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
         repeated: {type: boolean, description: True if the transfer was made before. Otherwise missing}
     Verification:
       type: object
-      additionalProperties: false
       required: [account, verification, since, user, documents]
       properties:
         verification: {type: string, enum: [none, pending, verified, rejected, suspended]}
         reason: {type: string, description: Why an operator has rejected the documents}
-        account: {type: integer, description: Account number}
-        since: {type: integer, description: 'Time of the request or decision, microseconds since 1970 UTC'}
+        account: {type: integer, format: int64, description: Account number}
+        since: {$ref: '#/components/schemas/Timestamp', description: 'Time of the request or decision'}
         user: {type: string, description: Owner of the account}
         documents: {type: array, items: {$ref: '#/components/schemas/DocumentKept'}}
     Verifications:
       type: object
-      additionalProperties: false
       required: [total, verifications]
       properties:
-        total: {type: integer, description: Number of all accounts that wait}
+        total: {type: integer, format: int64, description: Number of all accounts that wait}
         verifications: {type: array, items: {$ref: '#/components/schemas/Verification'}}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
     Decision:
       type: object
       additionalProperties: false
@@ -4042,14 +3966,12 @@ components:
         reason: {type: string, maxLength: 500, description: Text that is stored with the decision. The trader sees the reason of a rejection}
     Asset:
       type: object
-      additionalProperties: false
       required: [symbol, decimals]
       properties:
         symbol: {type: string, minLength: 1, maxLength: 16, description: Such as USD}
-        decimals: {type: integer, minimum: 0, maximum: 18, description: 'Decimals of an amount, such as 2 for cents'}
+        decimals: {type: integer, format: int64, minimum: 0, maximum: 18, description: 'Decimals of an amount, such as 2 for cents'}
     Assets:
       type: object
-      additionalProperties: false
       required: [assets]
       properties:
         assets: {type: array, items: {$ref: '#/components/schemas/Asset'}}
@@ -4069,7 +3991,6 @@ components:
         matchingPolicy: {$ref: '#/components/schemas/MatchingPolicy'}
     Instruments:
       type: object
-      additionalProperties: false
       required: [instruments]
       properties:
         instruments: {type: array, items: {$ref: '#/components/schemas/Instrument'}}
@@ -4089,7 +4010,7 @@ components:
         id: {$ref: '#/components/schemas/MessageId'}
         token: {type: string, minLength: 1, maxLength: 1024, description: Access token. Not needed with a signature}
         key: {type: string, minLength: 1, maxLength: 64, description: As the header Bourse-Key}
-        timestamp: {$ref: '#/components/schemas/Whole', description: 'a whole number: milliseconds since 1970 UTC'}
+        timestamp: {$ref: '#/components/schemas/Whole', description: 'a whole number: as the header Bourse-Timestamp'}
         nonce: {type: string, minLength: 1, maxLength: 64, description: As the header Bourse-Nonce}
         signature: {type: string, minLength: 1, maxLength: 128, description: As the header Bourse-Signature}
     SubscribeMessage:
@@ -4101,7 +4022,7 @@ components:
         type: {type: string, enum: [subscribe]}
         id: {$ref: '#/components/schemas/MessageId'}
         after: {$ref: '#/components/schemas/Whole', description: 'a whole number: the sequence of the last event that you have'}
-        account: {type: integer, minimum: 1, maximum: 4194303, description: Only this account of your firm}
+        account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: Only this account of your firm}
     CallMessage:
       description: Makes a call of the gateway by WebSocket, with the same parameters and body as by HTTP
       type: object
@@ -4132,8 +4053,8 @@ components:
         id: {$ref: '#/components/schemas/MessageId'}
         channel: {type: string, enum: [book, trades, candles]}
         symbol: {$ref: '#/components/schemas/SymbolPattern'}
-        depth: {type: integer, minimum: 1, maximum: 50, default: 5, description: Price levels on each side of a book}
-        resolution: {type: integer, enum: [1, 60, 300, 3600, 86400, 604800, 2592000], default: 60, description: Length of a candle in seconds}
+        depth: {type: integer, format: int64, minimum: 1, maximum: 50, default: 5, description: Price levels on each side of a book}
+        resolution: {type: integer, format: int64, enum: [1, 60, 300, 3600, 86400, 604800, 2592000], default: 60, description: Length of a candle in seconds}
     AnalysisSubscriptionMessage:
       description: Starts or ends live states, signals or news of instruments for a WebSocket client
       type: object
@@ -4160,7 +4081,7 @@ components:
       properties:
         type: {type: string, enum: [cancel-on-disconnect]}
         id: {$ref: '#/components/schemas/MessageId'}
-        seconds: {type: integer, minimum: 5, maximum: 300, default: 10, description: Longest time without a message of the client}
+        seconds: {type: integer, format: int64, minimum: 5, maximum: 300, default: 10, description: Longest time without a message of the client}
     PlainMessage:
       type: object
       additionalProperties: false
@@ -4175,18 +4096,16 @@ components:
       properties:
         action: {type: string, enum: [open, close, extend, holiday]}
         reason: {type: string, minLength: 1, maxLength: 80, description: ASCII text for the records of the exchange}
-        minutes: {$ref: '#/components/schemas/Whole', description: 'a whole number from 1 to 1440, only for extend'}
+        seconds: {$ref: '#/components/schemas/Whole', description: 'a whole number from 1 to 86400, only for extend'}
         date: {type: string, minLength: 10, maxLength: 10, description: 'Date such as 2026-12-24, only for holiday'}
-    Configuration:
+    ConfigurationInForce:
       type: object
-      additionalProperties: false
       required: [version, values]
       properties:
-        version: {type: integer, description: Number of changes so far}
+        version: {type: integer, format: int64, description: Number of changes so far}
         values: {type: array, items: {$ref: '#/components/schemas/ConfigurationValue'}}
     ConfigurationValue:
       type: object
-      additionalProperties: false
       required: [key]
       properties:
         key: {type: string, minLength: 1, maxLength: 64, description: 'A setting, such as participants.rate'}
@@ -4200,36 +4119,33 @@ components:
         version: {$ref: '#/components/schemas/Whole', description: The version that you have seen}
     ConfigurationAnswer:
       type: object
-      additionalProperties: false
       required: [version, notes]
       properties:
-        version: {type: integer, description: Version after the change}
+        version: {type: integer, format: int64, description: Version after the change}
         notes: {type: array, items: {type: string}, description: A sentence for each value that does not take effect at once}
     ConfigurationHistory:
       type: object
-      additionalProperties: false
       required: [changes]
       properties:
         changes:
           type: array
           items:
             type: object
-            additionalProperties: false
             required: [version, time, author, values]
             properties:
-              version: {type: integer, description: Version after the change}
-              time: {type: integer, description: 'Time of the change, microseconds since 1970 UTC'}
+              version: {type: integer, format: int64, description: Version after the change}
+              time: {$ref: '#/components/schemas/Timestamp', description: 'Time of the change'}
               author: {type: string, description: User who made the change}
               values:
                 type: array
                 items:
                   type: object
-                  additionalProperties: false
                   required: [key]
                   properties:
                     key: {type: string, description: The changed setting}
                     before: {type: string, description: The old value. Missing if it had the default}
                     after: {type: string, description: The new value. Missing if it has the default again}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
     KillRequest:
       type: object
       additionalProperties: false
@@ -4238,10 +4154,9 @@ components:
         process: {type: string, minLength: 1, maxLength: 253, description: 'Name of a process, such as state-1'}
     SystemMap:
       type: object
-      additionalProperties: false
       required: [time, processes, exchange, servers, engines, safe, partitions, failovers]
       properties:
-        time: {type: integer}
+        time: {$ref: '#/components/schemas/Timestamp'}
         processes: {type: array, items: {$ref: '#/components/schemas/SystemProcess'}}
         exchange: {type: array, items: {$ref: '#/components/schemas/ExchangeNode'}}
         servers: {type: array, items: {$ref: '#/components/schemas/Check'}}
@@ -4251,20 +4166,18 @@ components:
         failovers: {type: array, items: {$ref: '#/components/schemas/Failover'}}
     SystemProcess:
       type: object
-      additionalProperties: false
       required: [name, state, groups, version, pid, started, killable, checks]
       properties:
         name: {type: string}
         state: {type: string, enum: [ready, not-ready, silent]}
         groups: {type: array, items: {type: string}}
         version: {type: string}
-        pid: {type: integer}
-        started: {type: integer}
+        pid: {type: integer, format: int64}
+        started: {$ref: '#/components/schemas/Timestamp'}
         killable: {type: boolean}
         checks: {type: array, items: {$ref: '#/components/schemas/Check'}}
     Check:
       type: object
-      additionalProperties: false
       required: [name, up, reason]
       properties:
         name: {type: string}
@@ -4272,15 +4185,13 @@ components:
         reason: {type: string}
     ExchangeNode:
       type: object
-      additionalProperties: false
       required: [process, leader, sequence]
       properties:
         process: {type: string}
         leader: {type: boolean}
-        sequence: {type: integer, description: Number of its last output}
+        sequence: {type: integer, format: int64, description: Number of its last output}
     RunningEngine:
       type: object
-      additionalProperties: false
       required: [engine, version, process]
       properties:
         engine: {type: string}
@@ -4288,160 +4199,143 @@ components:
         process: {type: string}
     PartitionOwner:
       type: object
-      additionalProperties: false
       required: [group, partition, owner, epoch, applied, lag]
       properties:
         group: {type: string, enum: [data, state, classification]}
-        partition: {type: integer}
+        partition: {type: integer, format: int64}
         owner: {type: string, description: Name of the process. Empty if there is none}
-        epoch: {type: integer}
-        applied: {type: integer, description: Last batch that the group has processed}
-        lag: {type: integer, description: Batches in the log after it}
+        epoch: {type: integer, format: int64}
+        applied: {type: integer, format: int64, description: Last batch that the group has processed}
+        lag: {type: integer, format: int64, description: Batches in the log after it}
     Failover:
       type: object
-      additionalProperties: false
-      required: [group, from, to, partitions, time, millis]
+      required: [group, from, to, partitions, time, durationMicros]
       properties:
         group: {type: string}
         from: {type: string}
         to: {type: string}
-        partitions: {type: integer}
-        time: {type: integer, description: Time at which the death was detected}
-        millis: {type: integer, description: Duration until the last partition was active again}
+        partitions: {type: integer, format: int64}
+        time: {$ref: '#/components/schemas/Timestamp', description: Time at which the death was detected}
+        durationMicros: {type: integer, format: int64, description: Duration until the last partition was active again}
     SystemQueues:
       type: object
-      additionalProperties: false
       required: [time, meters]
       properties:
-        time: {type: integer}
+        time: {$ref: '#/components/schemas/Timestamp'}
         meters: {type: array, items: {$ref: '#/components/schemas/MeterTotal'}}
     MeterTotal:
       type: object
-      additionalProperties: false
       required: [meter, kind, meaning, value, processes]
       properties:
         meter: {type: string}
         kind: {type: string, enum: [queued, lost, dropped, conflated]}
         meaning: {type: string}
-        value: {type: integer}
-        processes: {type: object, description: The value in each process by its name}
+        value: {type: integer, format: int64}
+        processes: {type: object, additionalProperties: {type: integer, format: int64}, description: The value in each process by its name}
     SystemLatency:
       type: object
-      additionalProperties: false
       required: [time, seconds, hops]
       properties:
-        time: {type: integer}
-        seconds: {type: integer}
+        time: {$ref: '#/components/schemas/Timestamp'}
+        seconds: {type: integer, format: int64}
         hops: {type: array, items: {$ref: '#/components/schemas/HopLatency'}}
     HopLatency:
       type: object
-      additionalProperties: false
       required: [hop, flow, kind, meaning, messages, nanos, late, lost]
       properties:
         hop: {type: string}
         flow: {type: string, enum: [order, tick]}
         kind: {type: string, enum: [application, transit, total]}
         meaning: {type: string}
-        messages: {type: integer, description: Messages in the requested seconds. Without any the quantiles are 0}
+        messages: {type: integer, format: int64, description: Messages in the requested seconds. Without any the quantiles are 0}
         nanos: {$ref: '#/components/schemas/HopNanos'}
-        late: {type: integer, description: Messages above the threshold since the start of the processes}
-        lost: {type: integer, description: Losses since the start of the processes}
+        late: {type: integer, format: int64, description: Messages above the threshold since the start of the processes}
+        lost: {type: integer, format: int64, description: Losses since the start of the processes}
     HopNanos:
       type: object
-      additionalProperties: false
       required: [p50, p99, max, threshold]
       properties:
-        p50: {type: integer}
-        p99: {type: integer}
-        max: {type: integer}
-        threshold: {type: integer}
+        p50: {type: integer, format: int64}
+        p99: {type: integer, format: int64}
+        max: {type: integer, format: int64}
+        threshold: {type: integer, format: int64}
     HopBursts:
       type: object
-      additionalProperties: false
       required: [hop, start, windowMicros, peak, counts]
       properties:
         hop: {type: string}
-        start: {type: integer, description: Beginning of the first window}
-        windowMicros: {type: integer}
-        peak: {type: integer, description: Highest count}
-        counts: {type: array, items: {type: integer}}
+        start: {$ref: '#/components/schemas/Timestamp', description: Beginning of the first window}
+        windowMicros: {type: integer, format: int64}
+        peak: {type: integer, format: int64, description: Highest count}
+        counts: {type: array, items: {type: integer, format: int64}}
     Breaches:
       type: object
-      additionalProperties: false
       required: [breaches]
       properties:
         breaches: {type: array, items: {$ref: '#/components/schemas/Breach'}}
     Breach:
       type: object
-      additionalProperties: false
       required: [process, late, thresholdNanos, traffic]
       properties:
         process: {type: string}
         late: {$ref: '#/components/schemas/Passage'}
-        thresholdNanos: {type: integer}
+        thresholdNanos: {type: integer, format: int64}
         traffic: {type: array, items: {$ref: '#/components/schemas/Passage'}}
     Passage:
       type: object
-      additionalProperties: false
       required: [time, hop, nanos, items, partition, sequence]
       properties:
-        time: {type: integer, description: End of the hop}
+        time: {$ref: '#/components/schemas/Timestamp', description: End of the hop}
         hop: {type: string}
-        nanos: {type: integer}
-        items: {type: integer, description: Size of the batch}
-        partition: {type: integer, description: Is -1 if the message has none}
-        sequence: {type: integer, description: Number of the batch or of the last output of the exchange. 0 if there is none}
+        nanos: {type: integer, format: int64}
+        items: {type: integer, format: int64, description: Size of the batch}
+        partition: {type: integer, format: int64, description: Is -1 if the message has none}
+        sequence: {type: integer, format: int64, description: Number of the batch or of the last output of the exchange. 0 if there is none}
     Kills:
       type: object
-      additionalProperties: false
       required: [kills]
       properties:
         kills: {type: array, items: {$ref: '#/components/schemas/Kill'}}
     Kill:
       type: object
-      additionalProperties: false
       required: [number, time, process, user, outcome]
       properties:
-        number: {type: integer}
-        time: {type: integer}
+        number: {type: integer, format: int64}
+        time: {$ref: '#/components/schemas/Timestamp'}
         process: {type: string}
         user: {type: string}
         outcome: {$ref: '#/components/schemas/KillOutcome'}
     KillOutcome:
       type: object
-      additionalProperties: false
-      required: [state, restartMillis, streams, increases, failovers]
+      required: [state, restartMicros, streams, increases, failovers]
       properties:
         state: {type: string, enum: [recovering, nothing-lost, lost, not-recovered]}
-        restartMillis: {type: integer, description: Time until the process was seen ready again. 0 if it was not}
+        restartMicros: {type: integer, format: int64, description: Time until the process was seen ready again. 0 if it was not}
         streams: {type: array, items: {$ref: '#/components/schemas/StreamCount'}}
         increases: {type: array, items: {$ref: '#/components/schemas/MeterIncrease'}}
         failovers: {type: array, items: {$ref: '#/components/schemas/Failover'}}
     StreamCount:
       type: object
-      additionalProperties: false
       required: [stream, sent, received, lost]
       properties:
         stream: {type: string}
-        sent: {type: integer}
-        received: {type: integer}
-        lost: {type: integer, description: Sequences that a reader had to skip}
+        sent: {type: integer, format: int64}
+        received: {type: integer, format: int64}
+        lost: {type: integer, format: int64, description: Sequences that a reader had to skip}
     MeterIncrease:
       type: object
-      additionalProperties: false
       required: [process, meter, kind, meaning, count]
       properties:
         process: {type: string}
         meter: {type: string}
         kind: {type: string, enum: [lost, dropped]}
         meaning: {type: string}
-        count: {type: integer}
-    Calendar:
+        count: {type: integer, format: int64}
+    TradingCalendar:
       type: object
-      additionalProperties: false
       required: [time, calendar, date, phase, days]
       properties:
-        time: {type: integer, description: 'Current time, microseconds since 1970 UTC'}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Current time'}
         calendar: {type: string, description: Name of the calendar. Empty if none is set}
         date: {type: string, description: 'Trading day, such as 2026-12-24'}
         phase: {type: string, enum: [pre-open, opening-auction, continuous, halted, closing-auction, closed]}
@@ -4449,20 +4343,18 @@ components:
     CalendarDay:
       description: Only phases that are still to come
       type: object
-      additionalProperties: false
       required: [date, phases]
       properties:
         date: {type: string, description: 'Trading day, such as 2026-12-24'}
-        end: {type: integer, description: 'End of the trading day, microseconds since 1970 UTC'}
+        end: {$ref: '#/components/schemas/Timestamp', description: 'End of the trading day'}
         phases:
           type: array
           items:
             type: object
-            additionalProperties: false
             required: [phase, time]
             properties:
               phase: {type: string, enum: [pre-open, opening-auction, continuous, closing-auction, closed]}
-              time: {type: integer, description: 'Start of the phase, microseconds since 1970 UTC'}
+              time: {$ref: '#/components/schemas/Timestamp', description: 'Start of the phase'}
     AccountLimits:
       description: Maximum values. Limits in lots apply to each instrument. Units are the smallest ones of the quote asset, such as cents
       type: object
@@ -4476,7 +4368,6 @@ components:
         maxDayLots: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number or null: traded and open lots in a day'}
     AccountLimitsSet:
       type: object
-      additionalProperties: false
       required: [maxOpenOrders, maxOrdersPerSecond, maxOrderLots, maxOrderUnits, maxPositionLots, maxDayLots]
       properties:
         maxOpenOrders: {$ref: '#/components/schemas/LimitText', description: Maximum number of open orders}
@@ -4487,36 +4378,32 @@ components:
         maxDayLots: {$ref: '#/components/schemas/LimitText', description: Maximum of traded and open lots in an instrument and day}
     AccountLimitsInForce:
       type: object
-      additionalProperties: false
       required: [account, limits, sequence]
       properties:
-        account: {type: integer, description: Account number}
+        account: {type: integer, format: int64, description: Account number}
         limits: {$ref: '#/components/schemas/AccountLimitsSet'}
-        sequence: {type: integer, description: Sequence of the last change that the response includes}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
     AccountLimitsChanged:
       type: object
-      additionalProperties: false
       required: [account, before, after, sequence]
       properties:
-        account: {type: integer, description: Account number}
+        account: {type: integer, format: int64, description: Account number}
         before: {$ref: '#/components/schemas/AccountLimitsSet'}
         after: {$ref: '#/components/schemas/AccountLimitsSet'}
-        sequence: {type: integer, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
     Closed:
       type: object
-      additionalProperties: false
       required: [closed]
       properties:
         closed: {type: boolean, description: Whether the account is closed permanently}
     AccountClosed:
       type: object
-      additionalProperties: false
       required: [account, before, after, sequence]
       properties:
-        account: {type: integer, description: Account number}
+        account: {type: integer, format: int64, description: Account number}
         before: {$ref: '#/components/schemas/Closed'}
         after: {$ref: '#/components/schemas/Closed'}
-        sequence: {type: integer, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
     Limits:
       description: Maximum values for each account. Quantities are in units of the base asset
       type: object
@@ -4528,7 +4415,6 @@ components:
         maxDayVolume: {$ref: '#/components/schemas/Limit', description: 'a decimal number or null: traded and open quantity in a day'}
     LimitsSet:
       type: object
-      additionalProperties: false
       required: [maxOrderQuantity, maxOrderValue, maxPosition, maxDayVolume]
       properties:
         maxOrderQuantity: {$ref: '#/components/schemas/LimitText', description: Maximum quantity of an order}
@@ -4537,13 +4423,12 @@ components:
         maxDayVolume: {$ref: '#/components/schemas/LimitText', description: Maximum of traded and open quantity of an account in a day}
     LimitsChanged:
       type: object
-      additionalProperties: false
       required: [symbol, before, after, sequence]
       properties:
         symbol: {type: string}
         before: {$ref: '#/components/schemas/LimitsSet'}
         after: {$ref: '#/components/schemas/LimitsSet'}
-        sequence: {type: integer, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
     Fees:
       type: object
       additionalProperties: false
@@ -4553,39 +4438,35 @@ components:
     FeesSet:
       description: A maker order was in the book before, a taker order trades on arrival. Both sides of an auction pay the maker fee
       type: object
-      additionalProperties: false
       required: [makerFeeBps, takerFeeBps]
       properties:
-        makerFeeBps: {type: integer, description: Basis points of the value}
-        takerFeeBps: {type: integer, description: Basis points of the value}
+        makerFeeBps: {type: integer, format: int64, description: Basis points of the value}
+        takerFeeBps: {type: integer, format: int64, description: Basis points of the value}
     FeesChanged:
       type: object
-      additionalProperties: false
       required: [symbol, before, after, sequence]
       properties:
         symbol: {type: string}
         before: {$ref: '#/components/schemas/FeesSet'}
         after: {$ref: '#/components/schemas/FeesSet'}
-        sequence: {type: integer, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
     MatchingPolicy:
       description: Decides which of the orders at one price trade. The default is price-time
       type: string
       enum: [price-time, pro-rata, price-size-time]
     MatchingPolicySet:
       type: object
-      additionalProperties: false
       required: [matchingPolicy]
       properties:
         matchingPolicy: {$ref: '#/components/schemas/MatchingPolicy'}
     MatchingPolicyChanged:
       type: object
-      additionalProperties: false
       required: [symbol, before, after, sequence]
       properties:
         symbol: {type: string}
         before: {$ref: '#/components/schemas/MatchingPolicySet'}
         after: {$ref: '#/components/schemas/MatchingPolicySet'}
-        sequence: {type: integer, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
     PriceBand:
       type: object
       additionalProperties: false
@@ -4595,77 +4476,68 @@ components:
         referencePrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: centre of the price band'}
     PriceBandSet:
       type: object
-      additionalProperties: false
       required: [bandBps, collarBps, referencePrice]
       properties:
-        bandBps: {type: [integer, 'null'], description: Maximum distance of trades from referencePrice in basis points. null for no band}
-        collarBps: {type: [integer, 'null'], description: Maximum distance of orders from the market price in basis points. null for no collar}
+        bandBps: {type: [integer, 'null'], format: int64, description: Maximum distance of trades from referencePrice in basis points. null for no band}
+        collarBps: {type: [integer, 'null'], format: int64, description: Maximum distance of orders from the market price in basis points. null for no collar}
         referencePrice: {$ref: '#/components/schemas/LimitText', description: Centre of the price band. null before the first trade}
     PriceBandChanged:
       type: object
-      additionalProperties: false
       required: [symbol, before, after, sequence]
       properties:
         symbol: {type: string}
         before: {$ref: '#/components/schemas/PriceBandSet'}
         after: {$ref: '#/components/schemas/PriceBandSet'}
-        sequence: {type: integer, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
     Rules:
       type: object
-      additionalProperties: false
       required: [symbol, limits, fees, sequence]
       properties:
         symbol: {type: string}
         limits: {$ref: '#/components/schemas/LimitsSet'}
         fees: {$ref: '#/components/schemas/FeesSet'}
         priceBand: {$ref: '#/components/schemas/PriceBandSet', description: Missing if prices are not decimal numbers}
-        sequence: {type: integer, description: Sequence of the last change that the response includes}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
     InstrumentCancelled:
       type: object
-      additionalProperties: false
       required: [symbol, cancelledOrders, sequence]
       properties:
         symbol: {type: string}
-        cancelledOrders: {type: integer}
-        sequence: {type: integer, description: Sequence of the last change that the call has caused}
+        cancelledOrders: {type: integer, format: int64}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
     DelistedFlag:
       type: object
-      additionalProperties: false
       required: [delisted]
       properties:
         delisted: {type: boolean, description: Whether the instrument is delisted permanently}
     Delisted:
       type: object
-      additionalProperties: false
       required: [symbol, before, after, sequence, cancelledOrders]
       properties:
         symbol: {type: string}
         before: {$ref: '#/components/schemas/DelistedFlag'}
         after: {$ref: '#/components/schemas/DelistedFlag'}
-        cancelledOrders: {type: integer}
-        sequence: {type: integer, description: Sequence of the last change that the call has caused}
+        cancelledOrders: {type: integer, format: int64}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
     Halt:
       type: object
-      additionalProperties: false
       required: [halted]
       properties:
         halted: {type: boolean, description: Whether the whole market is halted}
     Market:
       type: object
-      additionalProperties: false
       required: [halted, sequence]
       properties:
         halted: {type: boolean, description: Whether the whole market is halted}
-        sequence: {type: integer, description: Sequence of the last change that the response includes}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
     MarketChanged:
       type: object
-      additionalProperties: false
       required: [instruments, before, after, sequence]
       properties:
-        instruments: {type: integer, description: Number of instruments whose phase changed}
+        instruments: {type: integer, format: int64, description: Number of instruments whose phase changed}
         before: {$ref: '#/components/schemas/Halt'}
         after: {$ref: '#/components/schemas/Halt'}
-        sequence: {type: integer, description: Sequence of the last change that the call has caused}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
     Capacities:
       description: Maximum numbers
       type: object
@@ -4678,28 +4550,26 @@ components:
         holdings: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: further assets of all accounts'}
     CapacitiesSet:
       type: object
-      additionalProperties: false
       required: [orders, ordersPerSide, ordersPerAccount, accounts, holdings, sequence]
       properties:
-        orders: {type: integer, description: Maximum of open orders}
-        ordersPerSide: {type: integer, description: Maximum of open orders on a side of an instrument}
-        ordersPerAccount: {type: integer, description: Maximum of open orders of an account without a limit of its own}
-        accounts: {type: integer, description: Maximum of accounts that were ever opened}
-        holdings: {type: integer, description: 'Maximum of assets and instruments of all accounts, without the first asset of each account'}
-        sequence: {type: integer, description: Sequence of the last change that the call has caused}
-    Decimal:
+        orders: {type: integer, format: int64, description: Maximum of open orders}
+        ordersPerSide: {type: integer, format: int64, description: Maximum of open orders on a side of an instrument}
+        ordersPerAccount: {type: integer, format: int64, description: Maximum of open orders of an account without a limit of its own}
+        accounts: {type: integer, format: int64, description: Maximum of accounts that were ever opened}
+        holdings: {type: integer, format: int64, description: 'Maximum of assets and instruments of all accounts, without the first asset of each account'}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+    DecimalText:
       description: Decimal number as text, such as "10.05"
       type: string
       pattern: '^-?\d+(\.\d+)?$'
     Problem:
       description: Problem details (RFC 9457)
       type: object
-      additionalProperties: false
       required: [type, title, status, code, detail]
       properties:
         type: {type: string, description: Always about:blank}
         title: {type: string, description: Name of the HTTP status}
-        status: {type: integer, description: HTTP status}
+        status: {type: integer, format: int64, description: HTTP status}
         code: {type: string, description: Stable code for programs. docs/reference/protocol/errors.md lists all codes}
         detail: {type: string, description: 'Sentence for people, which can change'}
         field: {type: string, description: 'Field, parameter or header with the error'}
@@ -4707,44 +4577,41 @@ components:
     Instrument:
       description: Market data has the statistics of the day, but no fees and no matching policy. The analysis has only symbol, tickSize and lotSize
       type: object
-      additionalProperties: false
       required: [symbol, lotSize]
       properties:
         symbol: {type: string}
         base: {type: string, description: Asset that is traded}
         quote: {type: string, description: Asset in which prices are paid}
-        tickSize: {$ref: '#/components/schemas/Decimal', description: 'Step of prices, in the quote asset'}
-        lotSize: {$ref: '#/components/schemas/Decimal', description: 'Step of quantities, in the base asset'}
+        tickSize: {$ref: '#/components/schemas/DecimalText', description: 'Step of prices, in the quote asset'}
+        lotSize: {$ref: '#/components/schemas/DecimalText', description: 'Step of quantities, in the base asset'}
         phase: {$ref: '#/components/schemas/Phase'}
-        makerFeeBps: {type: integer, description: 'Fee in basis points of the value, for orders that were in the book before'}
-        takerFeeBps: {type: integer, description: 'Fee in basis points of the value, for orders that trade on arrival'}
+        makerFeeBps: {type: integer, format: int64, description: 'Fee in basis points of the value, for orders that were in the book before'}
+        takerFeeBps: {type: integer, format: int64, description: 'Fee in basis points of the value, for orders that trade on arrival'}
         matchingPolicy: {$ref: '#/components/schemas/MatchingPolicy'}
         delisted: {type: boolean, description: Whether the instrument is delisted permanently}
         day: {$ref: '#/components/schemas/DayStatistics'}
     DayStatistics:
       description: Trades since the start of the trading day. Prices are missing before the first trade
       type: object
-      additionalProperties: false
       required: [volume, turnover, trades]
       properties:
-        open: {$ref: '#/components/schemas/Decimal'}
-        high: {$ref: '#/components/schemas/Decimal'}
-        low: {$ref: '#/components/schemas/Decimal'}
-        last: {$ref: '#/components/schemas/Decimal', description: 'Last price, maybe of an earlier day'}
-        previousClose: {$ref: '#/components/schemas/Decimal', description: Last price of the previous trading day}
-        volume: {$ref: '#/components/schemas/Decimal', description: Traded quantity in the base asset}
-        turnover: {$ref: '#/components/schemas/Decimal', description: Traded value in the quote asset}
-        vwap: {$ref: '#/components/schemas/Decimal', description: 'Average price, weighted by volume'}
-        trades: {type: integer, minimum: 0, description: Number of trades}
+        open: {$ref: '#/components/schemas/DecimalText'}
+        high: {$ref: '#/components/schemas/DecimalText'}
+        low: {$ref: '#/components/schemas/DecimalText'}
+        last: {$ref: '#/components/schemas/DecimalText', description: 'Last price, maybe of an earlier day'}
+        previousClose: {$ref: '#/components/schemas/DecimalText', description: Last price of the previous trading day}
+        volume: {$ref: '#/components/schemas/DecimalText', description: Traded quantity in the base asset}
+        turnover: {$ref: '#/components/schemas/DecimalText', description: Traded value in the quote asset}
+        vwap: {$ref: '#/components/schemas/DecimalText', description: 'Average price, weighted by volume'}
+        trades: {type: integer, format: int64, minimum: 0, description: Number of trades}
     AnalysisDecimal: {type: string, pattern: '^-?[0-9]+(\.[0-9]+)?$', description: An exact number of either sign and any length}
     AnalysisCandle:
       description: The prices are missing if the conditions of all trades exclude them
       type: object
-      additionalProperties: false
       required: [start, end, volume, buyVolume, sellVolume, turnover, trades]
       properties:
-        start: {type: integer, description: Microseconds since 1970 UTC}
-        end: {type: integer, description: 'End of the interval. For candles by ticks, volume or value, the time of the last trade'}
+        start: {$ref: '#/components/schemas/Timestamp'}
+        end: {$ref: '#/components/schemas/Timestamp', description: 'End of the interval. For candles by ticks, volume or value, the time of the last trade'}
         open: {$ref: '#/components/schemas/AnalysisDecimal'}
         high: {$ref: '#/components/schemas/AnalysisDecimal'}
         low: {$ref: '#/components/schemas/AnalysisDecimal'}
@@ -4754,7 +4621,7 @@ components:
         sellVolume: {$ref: '#/components/schemas/AnalysisDecimal', description: Quantity of trades whose aggressor was the seller}
         turnover: {$ref: '#/components/schemas/AnalysisDecimal', description: Sum of price times quantity}
         vwap: {$ref: '#/components/schemas/AnalysisDecimal', description: Turnover divided by volume. Missing without volume}
-        trades: {type: integer, minimum: 0, description: Number of trades}
+        trades: {type: integer, format: int64, minimum: 0, description: Number of trades}
         simulated: {type: boolean, description: True for an invented candle. Missing for a real one}
         indicators:
           description: Values by column, such as rsi_14, of the requested indicators and those of the setting state.indicators
@@ -4762,72 +4629,65 @@ components:
           additionalProperties: {$ref: '#/components/schemas/AnalysisDecimal'}
     Candle:
       type: object
-      additionalProperties: false
       required: [start, open, high, low, close, volume, trades]
       properties:
-        start: {type: integer, description: Microseconds since 1970 UTC}
-        open: {$ref: '#/components/schemas/Decimal'}
-        high: {$ref: '#/components/schemas/Decimal'}
-        low: {$ref: '#/components/schemas/Decimal'}
-        close: {$ref: '#/components/schemas/Decimal'}
-        volume: {$ref: '#/components/schemas/Decimal', description: Traded quantity in the base asset}
-        turnover: {$ref: '#/components/schemas/Decimal', description: Traded value in the quote asset}
-        trades: {type: integer, minimum: 1, description: Number of trades}
+        start: {$ref: '#/components/schemas/Timestamp'}
+        open: {$ref: '#/components/schemas/DecimalText'}
+        high: {$ref: '#/components/schemas/DecimalText'}
+        low: {$ref: '#/components/schemas/DecimalText'}
+        close: {$ref: '#/components/schemas/DecimalText'}
+        volume: {$ref: '#/components/schemas/DecimalText', description: Traded quantity in the base asset}
+        turnover: {$ref: '#/components/schemas/DecimalText', description: Traded value in the quote asset}
+        trades: {type: integer, format: int64, minimum: 1, description: Number of trades}
     Phase: {type: string, enum: [pre-open, opening-auction, continuous, halted, closing-auction, closed, volatility-auction]}
     Level:
       type: object
       required: [price, quantity, orders]
-      additionalProperties: false
       properties:
-        price: {$ref: '#/components/schemas/Decimal'}
-        quantity: {$ref: '#/components/schemas/Decimal', description: Displayed quantity of all orders}
-        orders: {type: integer, minimum: 1, description: Number of orders}
+        price: {$ref: '#/components/schemas/DecimalText'}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: Displayed quantity of all orders}
+        orders: {type: integer, format: int64, minimum: 1, description: Number of orders}
     VenueLevel:
       type: object
       required: [price, quantity]
-      additionalProperties: false
       properties:
-        price: {$ref: '#/components/schemas/Decimal'}
-        quantity: {$ref: '#/components/schemas/Decimal'}
+        price: {$ref: '#/components/schemas/DecimalText'}
+        quantity: {$ref: '#/components/schemas/DecimalText'}
     VenueBook:
       type: object
       required: [venue, bids, asks]
-      additionalProperties: false
       properties:
         venue: {type: string}
-        time: {type: integer, description: 'Time of the last change at the venue, microseconds since 1970 UTC'}
-        latency: {type: integer, description: Smoothed round trip of a ping to the venue in microseconds}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of the last change at the venue'}
+        latencyMicros: {type: integer, format: int64, description: Smoothed round trip of a ping to the venue}
         bids: {type: array, items: {$ref: '#/components/schemas/VenueLevel'}, description: Highest price first}
         asks: {type: array, items: {$ref: '#/components/schemas/VenueLevel'}, description: Lowest price first}
     GlobalBook:
       type: object
-      additionalProperties: false
       required: [symbol, time, bids, asks, venues]
       properties:
         symbol: {type: string, description: 'The instrument'}
-        time: {type: integer, description: 'Microseconds since 1970 UTC'}
+        time: {$ref: '#/components/schemas/Timestamp'}
         bids: {type: array, items: {$ref: '#/components/schemas/GlobalLevel'}, description: 'Highest price first'}
         asks: {type: array, items: {$ref: '#/components/schemas/GlobalLevel'}, description: 'Lowest price first'}
         venues: {type: array, items: {$ref: '#/components/schemas/RoutingVenue'}, description: 'All venues of the instrument'}
     GlobalLevel:
       type: object
-      additionalProperties: false
-      required: [price, quantity, venue, age]
+      required: [price, quantity, venue, ageMicros]
       properties:
-        price: {$ref: '#/components/schemas/Decimal', description: 'Price without fee'}
-        quantity: {$ref: '#/components/schemas/Decimal', description: 'Displayed quantity'}
+        price: {$ref: '#/components/schemas/DecimalText', description: 'Price without fee'}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: 'Displayed quantity'}
         venue: {type: string, description: 'bourse, or the name of another venue'}
-        age: {type: integer, description: 'Age of the book in microseconds'}
+        ageMicros: {type: integer, format: int64, description: 'Age of the book'}
     RoutingVenue:
       type: object
-      additionalProperties: false
       required: [venue, access, feeBps]
       properties:
         venue: {type: string, description: 'bourse, or the name of another venue'}
         access: {type: string, enum: [live, paper-only, closed, stale, unavailable], description: 'The last three get no orders'}
-        feeBps: {type: integer, description: 'Taker fee in basis points'}
-        age: {type: integer, description: 'Age of the book in microseconds'}
-        latency: {type: integer, description: 'Measured round trip in microseconds'}
+        feeBps: {type: integer, format: int64, description: 'Taker fee in basis points'}
+        ageMicros: {type: integer, format: int64, description: 'Age of the book'}
+        latencyMicros: {type: integer, format: int64, description: 'Measured round trip'}
         levels: {type: array, items: {$ref: '#/components/schemas/VenueLevel'}, description: 'In a decision, the levels that the slice could reach'}
     NewParentOrder:
       type: object
@@ -4838,114 +4698,109 @@ components:
         side: {type: string, enum: [buy, sell], description: 'Side of the order'}
         algorithm: {type: string, enum: [sweep, twap, vwap, pov, iceberg], description: 'Default: sweep'}
         paper: {type: boolean, description: 'Whether all executions are simulated. Not for iceberg'}
-        account: {type: integer, minimum: 1, maximum: 4194303, description: 'Default: the own account'}
+        account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: 'Default: the own account'}
         clientOrderId: {$ref: '#/components/schemas/OwnId'}
-        startTime: {$ref: '#/components/schemas/PositiveWhole', description: 'a time within seven days, in microseconds since 1970 UTC'}
+        startTime: {$ref: '#/components/schemas/Timestamp', minimum: 1, description: A time within seven days}
         quantity: {$ref: '#/components/schemas/Positive', description: 'a total quantity above 0'}
         price: {$ref: '#/components/schemas/Positive', description: 'a limit above 0, without fee'}
-        durationSeconds: {type: integer, minimum: 1, maximum: 86400, description: 'Time from the start to the end. Not for sweep'}
-        intervalSeconds: {type: integer, minimum: 1, maximum: 3600, description: 'Time between two slices, 5 at first. Not for sweep'}
-        participationBps: {type: integer, minimum: 1, maximum: 5000, description: 'For pov, the share of the volume in basis points'}
+        durationSeconds: {type: integer, format: int64, minimum: 1, maximum: 86400, description: 'Time from the start to the end. Not for sweep'}
+        intervalSeconds: {type: integer, format: int64, minimum: 1, maximum: 3600, description: 'Time between two slices, 5 at first. Not for sweep'}
+        participationBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: 'For pov, the share of the volume in basis points'}
         displayQuantity: {$ref: '#/components/schemas/Positive', description: 'a quantity above 0 for each slice of an iceberg'}
-        profile: {type: array, minItems: 1, maxItems: 96, items: {type: integer, minimum: 0, maximum: 1000000000}, description: 'For vwap, weights of equal parts of the duration'}
+        profile: {type: array, minItems: 1, maxItems: 96, items: {type: integer, format: int64, minimum: 0, maximum: 1000000000}, description: 'For vwap, weights of equal parts of the duration'}
     ParentOrderChange:
       type: object
       additionalProperties: false
       properties:
         quantity: {$ref: '#/components/schemas/Positive', description: 'a total quantity above 0'}
         price: {$ref: '#/components/schemas/Positive', description: 'a limit above 0, without fee'}
-        durationSeconds: {type: integer, minimum: 1, maximum: 86400, description: 'Time from the start to the end. Not for sweep'}
-        intervalSeconds: {type: integer, minimum: 1, maximum: 3600, description: 'Time between two slices, 5 at first. Not for sweep'}
-        participationBps: {type: integer, minimum: 1, maximum: 5000, description: 'For pov, the share of the volume in basis points'}
+        durationSeconds: {type: integer, format: int64, minimum: 1, maximum: 86400, description: 'Time from the start to the end. Not for sweep'}
+        intervalSeconds: {type: integer, format: int64, minimum: 1, maximum: 3600, description: 'Time between two slices, 5 at first. Not for sweep'}
+        participationBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: 'For pov, the share of the volume in basis points'}
         displayQuantity: {$ref: '#/components/schemas/Positive', description: 'a quantity above 0 for each slice of an iceberg'}
         paused: {type: boolean, description: 'True pauses the order, and false resumes it'}
     ParentOrder:
       type: object
-      additionalProperties: false
       required: [id, account, user, symbol, side, algorithm, paper, quantity, startTime, endTime, status, working, decisions, filledQuantity, value, fee]
       properties:
         id: {type: string, description: 'Id among the parent orders'}
         clientOrderId: {$ref: '#/components/schemas/OwnId'}
-        account: {type: integer, description: 'Account number'}
+        account: {type: integer, format: int64, description: 'Account number'}
         user: {type: string, description: 'The sender'}
         symbol: {type: string, description: 'The instrument'}
         side: {type: string, enum: [buy, sell], description: 'Side of the order'}
         algorithm: {type: string, enum: [sweep, twap, vwap, pov, iceberg], description: 'The algorithm'}
         paper: {type: boolean, description: 'Whether all executions are simulated'}
-        quantity: {$ref: '#/components/schemas/Decimal', description: 'Total quantity'}
-        price: {$ref: '#/components/schemas/Decimal', description: 'Limit'}
-        startTime: {type: integer, description: 'Microseconds since 1970 UTC'}
-        endTime: {type: integer, description: 'Microseconds since 1970 UTC'}
-        intervalSeconds: {type: integer, description: 'Time between two slices'}
-        participationBps: {type: integer, description: 'Share of the volume'}
-        displayQuantity: {$ref: '#/components/schemas/Decimal', description: 'Size of a slice'}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: 'Total quantity'}
+        price: {$ref: '#/components/schemas/DecimalText', description: 'Limit'}
+        startTime: {$ref: '#/components/schemas/Timestamp'}
+        endTime: {$ref: '#/components/schemas/Timestamp'}
+        intervalSeconds: {type: integer, format: int64, description: 'Time between two slices'}
+        participationBps: {type: integer, format: int64, description: 'Share of the volume'}
+        displayQuantity: {$ref: '#/components/schemas/DecimalText', description: 'Size of a slice'}
         flatProfile: {type: boolean, description: 'Whether a vwap runs as a twap, because no earlier volume is known'}
         status: {type: string, enum: [running, paused, filled, cancelled, expired, failed], description: 'The last four are final'}
         reason: {type: string, description: 'An error code, or no-liquidity'}
         working: {type: boolean, description: 'Whether a slice can still be executed'}
-        decisions: {type: integer, description: 'Number of routing decisions'}
-        filledQuantity: {$ref: '#/components/schemas/Decimal', description: 'Executed quantity'}
-        value: {$ref: '#/components/schemas/Decimal', description: 'Executed value without fee'}
-        fee: {$ref: '#/components/schemas/Decimal', description: 'Sum of the fees'}
-        averagePrice: {$ref: '#/components/schemas/Decimal', description: 'Rounded to 12 digits'}
+        decisions: {type: integer, format: int64, description: 'Number of routing decisions'}
+        filledQuantity: {$ref: '#/components/schemas/DecimalText', description: 'Executed quantity'}
+        value: {$ref: '#/components/schemas/DecimalText', description: 'Executed value without fee'}
+        fee: {$ref: '#/components/schemas/DecimalText', description: 'Sum of the fees'}
+        averagePrice: {$ref: '#/components/schemas/DecimalText', description: 'Rounded to 12 digits'}
         repeated: {type: boolean, description: 'Whether the order was sent before'}
     ParentOrders:
       type: object
-      additionalProperties: false
       required: [orders]
       properties:
         orders: {type: array, items: {$ref: '#/components/schemas/ParentOrder'}, description: 'Oldest first'}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
     ParentOrdersCancelled:
       type: object
-      additionalProperties: false
       required: [cancelledOrders]
       properties:
-        cancelledOrders: {type: integer, description: 'Number of orders'}
+        cancelledOrders: {type: integer, format: int64, description: 'Number of orders'}
     RoutingDecisions:
       type: object
-      additionalProperties: false
       required: [decisions]
       properties:
         decisions: {type: array, items: {$ref: '#/components/schemas/RoutingDecision'}, description: 'Oldest first'}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
     RoutingDecision:
       type: object
-      additionalProperties: false
       required: [number, time, sequence, rule, mode, side, quantity, lotSize, latencyBps, venues, children, results, verified]
       properties:
-        number: {type: integer, description: 'From 1, without gaps'}
-        time: {type: integer, description: 'Microseconds since 1970 UTC'}
-        sequence: {type: integer, description: 'The last output of the exchange in the book of Bourse'}
-        rule: {type: integer, description: 'Version of the routing rule'}
+        number: {type: integer, format: int64, description: 'From 1, without gaps'}
+        time: {$ref: '#/components/schemas/Timestamp'}
+        sequence: {type: integer, format: int64, description: 'The last output of the exchange in the book of Bourse'}
+        rule: {type: integer, format: int64, description: 'Version of the routing rule'}
         mode: {type: string, enum: [live, paper, resting], description: 'How the child orders are executed'}
         side: {type: string, enum: [buy, sell], description: 'Side of the order'}
-        quantity: {$ref: '#/components/schemas/Decimal', description: 'Quantity of the slice'}
-        price: {$ref: '#/components/schemas/Decimal', description: 'Limit'}
-        lotSize: {$ref: '#/components/schemas/Decimal', description: 'Step of quantities'}
-        latencyBps: {type: integer, description: 'Cost of a second of latency'}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: 'Quantity of the slice'}
+        price: {$ref: '#/components/schemas/DecimalText', description: 'Limit'}
+        lotSize: {$ref: '#/components/schemas/DecimalText', description: 'Step of quantities'}
+        latencyBps: {type: integer, format: int64, description: 'Cost of a second of latency'}
         venues: {type: array, items: {$ref: '#/components/schemas/RoutingVenue'}, description: 'All venues, including unused ones'}
         children: {type: array, items: {$ref: '#/components/schemas/ChildOrder'}, description: 'Cheapest venue first'}
         results: {type: array, items: {$ref: '#/components/schemas/ChildResult'}, description: 'In the order of children, empty until known'}
         verified: {type: boolean, description: 'Whether the seal is valid and the inputs give the same children again'}
     ChildOrder:
       type: object
-      additionalProperties: false
       required: [venue, price, quantity]
       properties:
         venue: {type: string, description: 'bourse, or the name of another venue'}
-        price: {$ref: '#/components/schemas/Decimal', description: 'Limit'}
-        quantity: {$ref: '#/components/schemas/Decimal', description: 'Quantity'}
+        price: {$ref: '#/components/schemas/DecimalText', description: 'Limit'}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: 'Quantity'}
     ChildResult:
       type: object
-      additionalProperties: false
       required: [status, filledQuantity, value, fee]
       properties:
         status: {type: string, enum: [working, done, missed, deferred, rejected, unknown], description: 'A missed order did not arrive in time. A deferred one was rejected for a passing reason'}
         orderId: {type: string, description: 'Id at the venue. Paper orders have none'}
         reason: {type: string, description: 'Error code of a rejection'}
-        filledQuantity: {$ref: '#/components/schemas/Decimal', description: 'Executed quantity'}
-        value: {$ref: '#/components/schemas/Decimal', description: 'Executed value without fee'}
-        fee: {$ref: '#/components/schemas/Decimal', description: 'Sum of the fees'}
-        averagePrice: {$ref: '#/components/schemas/Decimal', description: 'Rounded to 12 digits'}
+        filledQuantity: {$ref: '#/components/schemas/DecimalText', description: 'Executed quantity'}
+        value: {$ref: '#/components/schemas/DecimalText', description: 'Executed value without fee'}
+        fee: {$ref: '#/components/schemas/DecimalText', description: 'Sum of the fees'}
+        averagePrice: {$ref: '#/components/schemas/DecimalText', description: 'Rounded to 12 digits'}
     NewChatRoom:
       type: object
       additionalProperties: false
@@ -4954,16 +4809,14 @@ components:
         name: {type: string, maxLength: 32, pattern: '\S', description: a name that is not blank}
     ChatRoom:
       type: object
-      additionalProperties: false
       required: [id, name, members, sequence]
       properties:
         id: {type: string}
         name: {type: string}
         members: {type: array, items: {type: string}, description: The owner is the first. Empty for the floor}
-        sequence: {type: integer, description: Number of the newest message}
+        sequence: {type: integer, format: int64, description: Number of the newest message}
     ChatRooms:
       type: object
-      additionalProperties: false
       required: [version, rooms]
       properties:
         version: {type: string}
@@ -4977,17 +4830,15 @@ components:
         text: {type: string, maxLength: 500, pattern: '\S', description: a text that is not blank}
     ChatMessage:
       type: object
-      additionalProperties: false
       required: [sequence, time, user, kind, text]
       properties:
-        sequence: {type: integer}
-        time: {type: integer, description: Microseconds since 1970 UTC}
+        sequence: {type: integer, format: int64}
+        time: {$ref: '#/components/schemas/Timestamp'}
         user: {type: string}
         kind: {type: string, enum: [text, added, removed]}
         text: {type: string, description: The text or the name of the member}
     ChatMessages:
       type: object
-      additionalProperties: false
       required: [messages]
       properties:
         messages: {type: array, items: {$ref: '#/components/schemas/ChatMessage'}}
@@ -4997,8 +4848,8 @@ components:
       additionalProperties: false
       properties:
         id: {type: string, minLength: 1, maxLength: 128, description: Unique among the items of the vendor}
-        time: {type: integer, minimum: 100000000000000, maximum: 9007199254740991, description: 'Time of publication, microseconds since 1970 UTC'}
-        symbols: {type: array, minItems: 1, maxItems: 32, items: {$ref: '#/components/schemas/Symbol'}}
+        time: {$ref: '#/components/schemas/Timestamp', minimum: 100000000000000, maximum: 9007199254740991, description: 'Time of publication'}
+        symbols: {type: array, minItems: 1, maxItems: 32, items: {$ref: '#/components/schemas/InstrumentSymbol'}}
         headline: {type: string, minLength: 1, maxLength: 300}
         summary: {type: string, minLength: 1, maxLength: 2000}
         url: {type: string, pattern: '^https?://[!-~]{1,1000}$', description: an http or https URL}
@@ -5006,11 +4857,10 @@ components:
     NewsItem:
       type: object
       required: [vendor, id, time, symbols, headline, simulated]
-      additionalProperties: false
       properties:
         vendor: {type: string}
         id: {type: string}
-        time: {type: integer, description: 'Time of publication, microseconds since 1970 UTC'}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of publication'}
         symbols: {type: array, items: {type: string}}
         headline: {type: string}
         summary: {type: string}
@@ -5019,16 +4869,14 @@ components:
     PastBook:
       type: object
       required: [sequence, time, bids, asks]
-      additionalProperties: false
       properties:
-        sequence: {type: integer, description: Sequence of the last change of the book}
-        time: {type: integer, description: 'Time of that change, microseconds since 1970 UTC'}
+        sequence: {type: integer, format: int64, description: Sequence of the last change of the book}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
         bids: {type: array, items: {$ref: '#/components/schemas/Level'}, description: Highest price first}
         asks: {type: array, items: {$ref: '#/components/schemas/Level'}, description: Lowest price first}
     Book:
       type: object
       required: [symbol, bids, asks]
-      additionalProperties: false
       properties:
         symbol: {type: string}
         phase: {$ref: '#/components/schemas/Phase'}
@@ -5036,13 +4884,12 @@ components:
           description: Result of the auction if it ended now. Missing outside auctions
           type: object
           required: [price, volume, surplus]
-          additionalProperties: false
           properties:
-            price: {$ref: '#/components/schemas/Decimal'}
-            volume: {$ref: '#/components/schemas/Decimal', description: Quantity that would trade}
-            surplus: {$ref: '#/components/schemas/Decimal', description: Quantity that would remain. Negative for sell orders}
-        sequence: {type: integer, description: Sequence of the last change of the book}
-        time: {type: integer, description: 'Time of that change, microseconds since 1970 UTC'}
+            price: {$ref: '#/components/schemas/DecimalText'}
+            volume: {$ref: '#/components/schemas/DecimalText', description: Quantity that would trade}
+            surplus: {$ref: '#/components/schemas/DecimalText', description: Quantity that would remain. Negative for sell orders}
+        sequence: {type: integer, format: int64, description: Sequence of the last change of the book}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
         bids: {type: array, items: {$ref: '#/components/schemas/Level'}, description: Highest price first}
         asks: {type: array, items: {$ref: '#/components/schemas/Level'}, description: Lowest price first}
         books: {type: array, items: {$ref: '#/components/schemas/PastBook'}, description: 'Past books, oldest first. Missing in the current book'}
@@ -5050,64 +4897,58 @@ components:
     BookOrder:
       type: object
       required: [id, price, quantity]
-      additionalProperties: false
       properties:
         id: {type: string}
-        price: {$ref: '#/components/schemas/Decimal'}
-        quantity: {$ref: '#/components/schemas/Decimal', description: Displayed quantity}
+        price: {$ref: '#/components/schemas/DecimalText'}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: Displayed quantity}
     Trade:
       type: object
       required: [id, sequence, time, price, quantity, aggressor]
-      additionalProperties: false
       properties:
         id: {type: string, description: Number of the match}
-        sequence: {type: integer, description: Sequence of the trade}
-        time: {type: integer, description: Microseconds since 1970 UTC}
-        price: {$ref: '#/components/schemas/Decimal'}
-        quantity: {$ref: '#/components/schemas/Decimal', description: In units of the base asset}
+        sequence: {type: integer, format: int64, description: Sequence of the trade}
+        time: {$ref: '#/components/schemas/Timestamp'}
+        price: {$ref: '#/components/schemas/DecimalText'}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: In units of the base asset}
         aggressor: {type: string, enum: [buy, sell, auction], description: 'Side of the order that arrived last, or auction'}
-    Symbol:
+    InstrumentSymbol:
       description: a symbol of 1 to 64 printable ASCII characters except comma and double quote and backslash
       type: string
       pattern: '^[ !#-+\--\[\]-~]{1,64}$'
     State:
       type: object
       required: [symbol]
-      additionalProperties: false
       properties:
-        symbol: {$ref: '#/components/schemas/Symbol'}
-        time: {type: integer, description: 'Time of the newest trade, microseconds since 1970 UTC'}
+        symbol: {$ref: '#/components/schemas/InstrumentSymbol'}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of the newest trade'}
         session:
           type: object
-          additionalProperties: false
           properties:
-            start: {type: integer, description: 'Start of the session, microseconds since 1970 UTC'}
-            open: {$ref: '#/components/schemas/Decimal'}
-            high: {$ref: '#/components/schemas/Decimal'}
-            low: {$ref: '#/components/schemas/Decimal'}
-            last: {$ref: '#/components/schemas/Decimal'}
-            change: {$ref: '#/components/schemas/Decimal', description: last minus open}
-            volume: {$ref: '#/components/schemas/Decimal', description: Traded quantity}
-            vwap: {$ref: '#/components/schemas/Decimal', description: 'Average price, weighted by volume'}
-            trades: {type: integer, description: Number of trades}
+            start: {$ref: '#/components/schemas/Timestamp', description: 'Start of the session'}
+            open: {$ref: '#/components/schemas/DecimalText'}
+            high: {$ref: '#/components/schemas/DecimalText'}
+            low: {$ref: '#/components/schemas/DecimalText'}
+            last: {$ref: '#/components/schemas/DecimalText'}
+            change: {$ref: '#/components/schemas/DecimalText', description: last minus open}
+            volume: {$ref: '#/components/schemas/DecimalText', description: Traded quantity}
+            vwap: {$ref: '#/components/schemas/DecimalText', description: 'Average price, weighted by volume'}
+            trades: {type: integer, format: int64, description: Number of trades}
         quote:
           description: The best bid and ask. Missing without quotes
           type: object
-          additionalProperties: false
           properties:
-            bid: {$ref: '#/components/schemas/Decimal'}
-            bidQuantity: {$ref: '#/components/schemas/Decimal'}
-            ask: {$ref: '#/components/schemas/Decimal'}
-            askQuantity: {$ref: '#/components/schemas/Decimal'}
-            mid: {$ref: '#/components/schemas/Decimal'}
-            spread: {$ref: '#/components/schemas/Decimal'}
+            bid: {$ref: '#/components/schemas/DecimalText'}
+            bidQuantity: {$ref: '#/components/schemas/DecimalText'}
+            ask: {$ref: '#/components/schemas/DecimalText'}
+            askQuantity: {$ref: '#/components/schemas/DecimalText'}
+            mid: {$ref: '#/components/schemas/DecimalText'}
+            spread: {$ref: '#/components/schemas/DecimalText'}
         lastTrade:
           description: The quote that was in force at the newest trade, and its aggressor
           type: object
-          additionalProperties: false
           properties:
-            bid: {$ref: '#/components/schemas/Decimal'}
-            ask: {$ref: '#/components/schemas/Decimal'}
+            bid: {$ref: '#/components/schemas/DecimalText'}
+            ask: {$ref: '#/components/schemas/DecimalText'}
             aggressor: {type: string, enum: [buy, sell]}
         indicators:
           description: The indicators of the setting state.indicators at the newest completed candle, such as rsi_14_5m
@@ -5118,15 +4959,13 @@ components:
           items:
             type: object
             required: [kind, period, price]
-            additionalProperties: false
             properties:
               kind: {type: string, enum: [simple, exponential]}
               period: {type: string, description: 'Such as 5m, session or 12 ticks'}
-              price: {$ref: '#/components/schemas/Decimal'}
+              price: {$ref: '#/components/schemas/DecimalText'}
         index:
           description: Returns since the start of the session. 0.01 is 1 %
           type: object
-          additionalProperties: false
           properties:
             return: {type: number, description: Average return of all instruments}
             relative: {type: number, description: Return of this instrument minus the average}
@@ -5137,11 +4976,10 @@ components:
           items:
             type: object
             required: [time, price, quantity]
-            additionalProperties: false
             properties:
-              time: {type: integer, description: Microseconds since 1970 UTC}
-              price: {$ref: '#/components/schemas/Decimal'}
-              quantity: {$ref: '#/components/schemas/Decimal'}
+              time: {$ref: '#/components/schemas/Timestamp'}
+              price: {$ref: '#/components/schemas/DecimalText'}
+              quantity: {$ref: '#/components/schemas/DecimalText'}
               aggressor: {type: string, enum: [buy, sell], description: Missing if it is not known}
         signals:
           description: Newest signal of each engine, newest first
@@ -5150,20 +4988,18 @@ components:
     Signal:
       type: object
       required: [sequence, time, symbol, engine, version, class, strength]
-      additionalProperties: false
       properties:
-        sequence: {type: integer, description: Number of the trade of this instrument that caused the signal}
-        time: {type: integer, description: 'Time of that trade, microseconds since 1970 UTC'}
-        symbol: {$ref: '#/components/schemas/Symbol'}
+        sequence: {type: integer, format: int64, description: Number of the trade of this instrument that caused the signal}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that trade'}
+        symbol: {$ref: '#/components/schemas/InstrumentSymbol'}
         engine: {type: string, description: 'Id of the engine, such as range'}
         version: {type: string, description: Version of the engine}
         class: {type: string, description: 'New class of the instrument, such as NEW_HIGH'}
-        strength: {type: integer, description: 'In 1/10,000. Each engine defines its meaning'}
-        price: {$ref: '#/components/schemas/Decimal', description: Price of that trade. Missing if the engine did not use it}
+        strength: {type: integer, format: int64, description: 'In 1/10,000. Each engine defines its meaning'}
+        price: {$ref: '#/components/schemas/DecimalText', description: Price of that trade. Missing if the engine did not use it}
     SignalExplanation:
       type: object
       required: [verdict, published, states]
-      additionalProperties: false
       properties:
         verdict:
           type: string
@@ -5180,7 +5016,6 @@ components:
     EngineResult:
       type: object
       required: [signal, inputs, bytes]
-      additionalProperties: false
       properties:
         signal: {$ref: '#/components/schemas/Signal'}
         inputs:
@@ -5189,43 +5024,40 @@ components:
           items:
             type: object
             required: [name]
-            additionalProperties: false
             properties:
               name: {type: string}
               value: {type: string, description: A decimal number. Missing if it was not known}
         bytes: {type: string, description: 'The row in a batch of signals, in hexadecimal digits'}
     ReportedOrder:
       type: object
-      additionalProperties: false
       required: [time, orderId, account, symbol, side, orderType, quantity, filledQuantity, status]
       properties:
-        time: {type: integer, description: 'Arrival of the order, microseconds since 1970 UTC'}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Arrival of the order'}
         orderId: {type: string}
-        account: {type: integer}
+        account: {type: integer, format: int64}
         symbol: {type: string}
         side: {type: string, enum: [buy, sell]}
         orderType: {type: string}
-        price: {$ref: '#/components/schemas/Decimal', description: 'The last limit. Missing if the order had none'}
-        quantity: {$ref: '#/components/schemas/Decimal', description: 'Whole quantity'}
-        filledQuantity: {$ref: '#/components/schemas/Decimal', description: 'Executed quantity'}
-        averagePrice: {$ref: '#/components/schemas/Decimal', description: 'Rounded. Missing without an execution'}
+        price: {$ref: '#/components/schemas/DecimalText', description: 'The last limit. Missing if the order had none'}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: 'Whole quantity'}
+        filledQuantity: {$ref: '#/components/schemas/DecimalText', description: 'Executed quantity'}
+        averagePrice: {$ref: '#/components/schemas/DecimalText', description: 'Rounded. Missing without an execution'}
         status: {type: string, enum: [new, filled, cancelled]}
         cancelReason: {type: string}
         timeInForce: {type: string}
         stopPrice: {type: string, description: The latest stop price}
     ReportedTrade:
       type: object
-      additionalProperties: false
       required: [time, sequence, account, symbol, side, price, quantity, value, fee, asset, liquidity, match]
       properties:
-        time: {type: integer, description: Microseconds since 1970 UTC}
-        sequence: {type: integer, description: Sequence of the execution}
-        account: {type: integer, description: Account number}
+        time: {$ref: '#/components/schemas/Timestamp'}
+        sequence: {type: integer, format: int64, description: Sequence of the execution}
+        account: {type: integer, format: int64, description: Account number}
         symbol: {type: string}
         side: {type: string, enum: [buy, sell]}
-        price: {$ref: '#/components/schemas/Decimal'}
-        quantity: {$ref: '#/components/schemas/Decimal'}
-        value: {$ref: '#/components/schemas/Decimal', description: Without fee}
+        price: {$ref: '#/components/schemas/DecimalText'}
+        quantity: {$ref: '#/components/schemas/DecimalText'}
+        value: {$ref: '#/components/schemas/DecimalText', description: Without fee}
         fee: {$ref: '#/components/schemas/AnalysisDecimal', description: Negative for trades that were allocated away}
         asset: {type: string, description: Asset of value and fee}
         liquidity: {type: string, enum: [maker, taker, auction, allocation, allocated-away], description: A maker order was in the book before}
@@ -5233,24 +5065,22 @@ components:
         match: {type: string, description: Number of the match. The executions of both orders have it}
     RealisedGain:
       type: object
-      additionalProperties: false
       required: [symbol, quantity, sold, asset, cost, proceeds, gain]
       properties:
         symbol: {type: string}
-        quantity: {$ref: '#/components/schemas/Decimal'}
-        acquired: {type: integer, description: 'Time of the purchase, microseconds since 1970 UTC. Missing if it is unknown'}
-        sold: {type: integer, description: 'Time of the sale, microseconds since 1970 UTC'}
+        quantity: {$ref: '#/components/schemas/DecimalText'}
+        acquired: {$ref: '#/components/schemas/Timestamp', description: 'Time of the purchase. Missing if it is unknown'}
+        sold: {$ref: '#/components/schemas/Timestamp', description: 'Time of the sale'}
         asset: {type: string, description: Asset of the amounts}
-        cost: {$ref: '#/components/schemas/Decimal', description: Price of the purchase with its fee}
-        proceeds: {$ref: '#/components/schemas/Decimal', description: Price of the sale without its fee}
-        gain: {$ref: '#/components/schemas/Decimal', description: 'proceeds minus cost, negative for a loss'}
+        cost: {$ref: '#/components/schemas/DecimalText', description: Price of the purchase with its fee}
+        proceeds: {$ref: '#/components/schemas/DecimalText', description: Price of the sale without its fee}
+        gain: {$ref: '#/components/schemas/DecimalText', description: 'proceeds minus cost, negative for a loss'}
     CustomerTurnover:
       type: object
-      additionalProperties: false
       required: [firm, asset, bought, sold, fees]
       properties:
-        firm: {type: integer}
-        account: {type: integer, description: Missing in the sums of a firm}
+        firm: {type: integer, format: int64}
+        account: {type: integer, format: int64, description: Missing in the sums of a firm}
         name: {type: string, description: Name of the account}
         asset: {type: string, description: Asset of the amounts}
         bought: {$ref: '#/components/schemas/AnalysisDecimal'}
@@ -5258,72 +5088,272 @@ components:
         fees: {$ref: '#/components/schemas/AnalysisDecimal'}
     SettlementAmount:
       type: object
-      additionalProperties: false
       required: [date, settlementDate, account, asset, amount]
       properties:
         date: {type: string, description: Trading date}
         settlementDate: {type: string, description: Next trading day}
-        account: {type: integer, description: Account number}
+        account: {type: integer, format: int64, description: Account number}
         asset: {type: string}
-        amount: {$ref: '#/components/schemas/Decimal', description: 'What the account gets, negative if it pays'}
+        amount: {$ref: '#/components/schemas/DecimalText', description: 'What the account gets, negative if it pays'}
     ExecutionQuality:
       type: object
-      additionalProperties: false
       required: [time, orderId, account, symbol, side, quantity, averagePrice, touch, costBps]
       properties:
-        time: {type: integer, description: 'Arrival of the order, microseconds since 1970 UTC'}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Arrival of the order'}
         orderId: {type: string}
-        account: {type: integer, description: Account number}
+        account: {type: integer, format: int64, description: Account number}
         symbol: {type: string}
         side: {type: string, enum: [buy, sell]}
-        quantity: {$ref: '#/components/schemas/Decimal', description: Traded quantity}
-        averagePrice: {$ref: '#/components/schemas/Decimal'}
-        touch: {$ref: '#/components/schemas/Decimal', description: Best price of the other side at arrival}
-        costBps: {$ref: '#/components/schemas/Decimal', description: 'Basis points by which the average price was worse than the touch, negative if it was better'}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: Traded quantity}
+        averagePrice: {$ref: '#/components/schemas/DecimalText'}
+        touch: {$ref: '#/components/schemas/DecimalText', description: Best price of the other side at arrival}
+        costBps: {$ref: '#/components/schemas/DecimalText', description: 'Basis points by which the average price was worse than the touch, negative if it was better'}
     Finding:
       type: object
-      additionalProperties: false
       required: [check, time, account, symbol, orders, quantity]
       properties:
         check: {type: string, enum: [large-order, wash-trade, layering, cancel-ratio]}
-        time: {type: integer, description: 'Time of the first order or trade, microseconds since 1970 UTC'}
-        account: {type: integer, description: Account number}
-        counterparty: {type: integer, description: Account number of the other side of a wash trade}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of the first order or trade'}
+        account: {type: integer, format: int64, description: Account number}
+        counterparty: {type: integer, format: int64, description: Account number of the other side of a wash trade}
         symbol: {type: string}
-        orders: {type: integer, description: Number of orders}
-        quantity: {$ref: '#/components/schemas/Decimal', description: Quantity of these orders or of the trade}
-        ratio: {$ref: '#/components/schemas/Decimal', description: 'Part of the traded quantity, or part of the orders that were cancelled'}
+        orders: {type: integer, format: int64, description: Number of orders}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: Quantity of these orders or of the trade}
+        ratio: {$ref: '#/components/schemas/DecimalText', description: 'Part of the traded quantity, or part of the orders that were cancelled'}
     ComparedBalance:
       type: object
-      additionalProperties: false
       required: [account, asset, exchange, ledger, reports, difference]
       properties:
-        account: {type: integer, description: Account number}
+        account: {type: integer, format: int64, description: Account number}
         asset: {type: string}
-        exchange: {$ref: '#/components/schemas/Decimal', description: Balance in the exchange's snapshot}
-        ledger: {$ref: '#/components/schemas/Decimal', description: Sum of the ledger}
-        reports: {$ref: '#/components/schemas/Decimal', description: Balance in the reports}
-        difference: {$ref: '#/components/schemas/Decimal', description: Largest difference of the three}
+        exchange: {$ref: '#/components/schemas/DecimalText', description: Balance in the exchange's snapshot}
+        ledger: {$ref: '#/components/schemas/DecimalText', description: Sum of the ledger}
+        reports: {$ref: '#/components/schemas/DecimalText', description: Balance in the reports}
+        difference: {$ref: '#/components/schemas/DecimalText', description: Largest difference of the three}
     AccountRisk:
       description: Values are in the requested quote asset
       type: object
       required: [account, risk, exposure, holdings, openBuys, cash, openOrders]
-      additionalProperties: false
       properties:
         account: {type: string, description: Account number}
-        risk: {$ref: '#/components/schemas/Decimal', description: Possible loss}
-        exposure: {$ref: '#/components/schemas/Decimal', description: holdings plus openBuys}
-        holdings: {$ref: '#/components/schemas/Decimal', description: 'Value of the owned assets, without cash'}
-        openBuys: {$ref: '#/components/schemas/Decimal', description: Value of open buy orders}
-        cash: {$ref: '#/components/schemas/Decimal', description: 'Balance of the quote asset, with the held part'}
-        openOrders: {type: integer, minimum: 0, description: Number of open orders in all instruments}
+        risk: {$ref: '#/components/schemas/DecimalText', description: Possible loss}
+        exposure: {$ref: '#/components/schemas/DecimalText', description: holdings plus openBuys}
+        holdings: {$ref: '#/components/schemas/DecimalText', description: 'Value of the owned assets, without cash'}
+        openBuys: {$ref: '#/components/schemas/DecimalText', description: Value of open buy orders}
+        cash: {$ref: '#/components/schemas/DecimalText', description: 'Balance of the quote asset, with the held part'}
+        openOrders: {type: integer, format: int64, minimum: 0, description: Number of open orders in all instruments}
     Turnover:
       type: object
       required: [symbol, asset, turnover, volume, trades]
-      additionalProperties: false
       properties:
         symbol: {type: string}
         asset: {type: string, description: Quote asset}
-        turnover: {$ref: '#/components/schemas/Decimal', description: Traded value in the quote asset}
-        volume: {$ref: '#/components/schemas/Decimal', description: Traded quantity in the base asset}
-        trades: {type: integer, minimum: 0, description: Number of trades}
+        turnover: {$ref: '#/components/schemas/DecimalText', description: Traded value in the quote asset}
+        volume: {$ref: '#/components/schemas/DecimalText', description: Traded quantity in the base asset}
+        trades: {type: integer, format: int64, minimum: 0, description: Number of trades}
+    BookHashed:
+      type: object
+      required: [sequence]
+      properties:
+        sequence: {type: integer, format: int64, description: Sequence of the message with the hash}
+    OrderBookL3:
+      type: object
+      required: [symbol, sequence, time, bids, asks]
+      properties:
+        symbol: {type: string}
+        sequence: {type: integer, format: int64, description: Sequence of the last change of the book}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+        bids: {type: array, items: {$ref: '#/components/schemas/BookOrder'}, description: Highest price first}
+        asks: {type: array, items: {$ref: '#/components/schemas/BookOrder'}, description: Lowest price first}
+    Candles:
+      type: object
+      required: [symbol, resolution, complete, candles]
+      properties:
+        symbol: {type: string}
+        resolution: {type: integer, format: int64, description: Length of a candle in seconds}
+        complete: {type: boolean, description: 'False if older candles may be missing, because the history has not answered'}
+        candles: {type: array, items: {$ref: '#/components/schemas/Candle'}}
+    Trades:
+      type: object
+      required: [symbol, complete, trades]
+      properties:
+        symbol: {type: string}
+        complete: {type: boolean, description: Whether all trades of the requested period are still stored}
+        trades: {type: array, items: {$ref: '#/components/schemas/Trade'}}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+    Companies:
+      type: object
+      required: [companies]
+      properties:
+        companies:
+          type: array
+          items:
+            type: object
+            required: [symbol, name, sector]
+            properties:
+              symbol: {type: string}
+              name: {type: string}
+              sector: {type: string}
+    AnalysisCandles:
+      type: object
+      required: [symbol, period, candles]
+      properties:
+        symbol: {type: string}
+        period: {type: string}
+        candles:
+          type: array
+          items: {$ref: '#/components/schemas/AnalysisCandle'}
+    VenueBooks:
+      type: object
+      required: [symbol, books]
+      properties:
+        symbol: {type: string}
+        books: {type: array, items: {$ref: '#/components/schemas/VenueBook'}}
+    News:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/NewsItem'}}
+    Signals:
+      type: object
+      required: [signals]
+      properties:
+        signals:
+          type: array
+          items: {$ref: '#/components/schemas/Signal'}
+    AccountRisks:
+      type: object
+      required: [asset, accounts, sequence, since, time]
+      properties:
+        asset: {type: string, description: Quote asset in which accounts are valued}
+        accounts:
+          type: array
+          items: {$ref: '#/components/schemas/AccountRisk'}
+        sequence: {type: integer, format: int64, minimum: 0, description: Sequence of the last change that the response includes}
+        since: {type: integer, format: int64, minimum: 0, description: 'Price ranges count changes after this sequence, or all changes if it is 0'}
+        time: {$ref: '#/components/schemas/Timestamp', minimum: 0, description: 'Time of the last included change'}
+    Turnovers:
+      type: object
+      required: [period, instruments, sequence, since, time]
+      properties:
+        period: {type: string, enum: [day, all]}
+        instruments:
+          type: array
+          items: {$ref: '#/components/schemas/Turnover'}
+        sequence: {type: integer, format: int64, minimum: 0, description: Sequence of the last change that the response includes}
+        since: {type: integer, format: int64, minimum: 0, description: 'Turnover counts trades after this sequence, or all trades if it is 0'}
+        time: {$ref: '#/components/schemas/Timestamp', minimum: 0, description: 'Time of the last included change'}
+    HistoryQuery:
+      type: object
+      additionalProperties: false
+      required: [sql]
+      properties:
+        sql: {type: string, minLength: 1, maxLength: 20000, description: "The query, such as SELECT * FROM trades WHERE day = '2026-12-22' LIMIT 10"}
+        limit: {type: integer, format: int64, minimum: 1, maximum: 1000000, description: Maximum number of rows. The server may have a lower maximum}
+    HistoryRows:
+      type: object
+      required: [columns, rows, complete]
+      properties:
+        columns: {type: array, items: {type: string}, description: Names of the columns}
+        rows: {type: array, items: {type: array, items: {}}, description: The values of each row in the order of the columns}
+        complete: {type: boolean, description: 'Whether these are all rows. If not, there were more than the maximum'}
+    TradeHistory:
+      type: object
+      required: [rows, sequence, time]
+      properties:
+        rows: {type: array, items: {$ref: '#/components/schemas/ReportedTrade'}}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+    OrderHistory:
+      type: object
+      required: [rows, sequence, time]
+      properties:
+        rows: {type: array, items: {$ref: '#/components/schemas/ReportedOrder'}}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+    TaxReport:
+      type: object
+      required: [rows, sequence, time]
+      properties:
+        rows: {type: array, items: {$ref: '#/components/schemas/RealisedGain'}}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+    SettlementReport:
+      type: object
+      required: [rows, sequence, time]
+      properties:
+        rows: {type: array, items: {$ref: '#/components/schemas/SettlementAmount'}}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+    CustomerReport:
+      type: object
+      required: [rows, sequence, time]
+      properties:
+        rows: {type: array, items: {$ref: '#/components/schemas/CustomerTurnover'}}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+    BestExecutionReport:
+      type: object
+      required: [rows, sequence, time]
+      properties:
+        rows: {type: array, items: {$ref: '#/components/schemas/ExecutionQuality'}}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+    ComplianceReport:
+      type: object
+      required: [rows, sequence, time]
+      properties:
+        rows: {type: array, items: {$ref: '#/components/schemas/Finding'}}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+    ReconciliationReport:
+      type: object
+      required: [rows, compared, after, sequence, time]
+      properties:
+        rows: {type: array, items: {$ref: '#/components/schemas/ComparedBalance'}}
+        compared: {type: integer, format: int64, description: Number of balances of the exchange}
+        after: {type: integer, format: int64, description: Sequence after which the balances were compared}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+    TickReceipt:
+      type: object
+      required: [lines, accepted, repeated, rejected, lastSequence, late, faults]
+      properties:
+        lines: {type: integer, format: int64, description: Lines that were read}
+        accepted: {type: integer, format: int64}
+        repeated: {type: integer, format: int64, description: Ticks whose sequence had arrived before}
+        rejected: {type: integer, format: int64}
+        lastSequence: {type: integer, format: int64, description: Last sequence of the vendor}
+        late: {type: array, items: {type: integer, format: int64}, description: Lines of trades that are too late for their bars}
+        faults:
+          type: array
+          items:
+            type: object
+            required: [line, reason]
+            properties:
+              line: {type: integer, format: int64}
+              reason: {type: string}
+    NewClusterInstrument:
+      type: object
+      additionalProperties: false
+      required: [symbol]
+      properties:
+        symbol: {type: string, description: '1 to 64 printable ASCII characters except comma and double quote and backslash'}
+        tickSize: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: step of prices. Default: 0.01'}
+        lotSize: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: step of quantities. Default: 1'}
+        referencePrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: a recent price'}
+    InstrumentPage:
+      type: object
+      required: [total, instruments]
+      properties:
+        total: {type: integer, format: int64, minimum: 0, description: Number of all instruments that match}
+        instruments:
+          type: array
+          items: {$ref: '#/components/schemas/Instrument'}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+    Csv:
+      description: The answer to format=csv. The first line has the names of the fields of a row, and each further line is a row
+      type: string

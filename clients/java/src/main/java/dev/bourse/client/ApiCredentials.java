@@ -8,7 +8,7 @@ import java.util.UUID;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** An API key with its secret, as {@code POST /v1/key} returns them. */
+/** An API key with its secret, as {@code POST /v1/keys} returns them. */
 public record ApiCredentials(String key, String secret) {
 
     /** A logon is signed like a REST request with this method, {@link #TARGET} and no body. */
@@ -21,11 +21,11 @@ public record ApiCredentials(String key, String secret) {
     private static final String SHA_256_OF_NO_BODY = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
 
     /** Writes the key, the time, a new nonce and their signature into a logon. The secret is never sent. */
-    public LogonEncoder sign(LogonEncoder logon, long nowMillis) {
+    public LogonEncoder sign(LogonEncoder logon, long nowMicros) {
         String nonce = UUID.randomUUID().toString();
-        String text = String.join("\n", METHOD, TARGET, String.valueOf(nowMillis), nonce, SHA_256_OF_NO_BODY);
+        String text = String.join("\n", METHOD, TARGET, String.valueOf(nowMicros), nonce, SHA_256_OF_NO_BODY);
         return logon.key(key)
-                .timestamp(nowMillis)
+                .timestamp(nowMicros)
                 .nonce(nonce)
                 .signature(Base64.getUrlEncoder().withoutPadding().encodeToString(hmac(text)));
     }

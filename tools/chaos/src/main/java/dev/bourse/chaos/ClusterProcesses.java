@@ -112,8 +112,8 @@ final class ClusterProcesses implements AutoCloseable {
 
     /** The bars of a symbol from the REST API, oldest first, in the form of {@link ExpectedResult#bars}. */
     List<String> bars(String symbol, String period) {
-        return rest("/v1/analysis/candles/" + URLEncoder.encode(symbol, StandardCharsets.UTF_8) + "?limit=5000&period="
-                        + period)
+        return rest("/v1/analysis/candles?symbol=" + URLEncoder.encode(symbol, StandardCharsets.UTF_8)
+                        + "&limit=5000&period=" + period)
                 .map(answer -> answer.getJsonArray("candles", new JsonArray()).stream()
                         .map(JsonObject.class::cast)
                         .map(ClusterProcesses::row)

@@ -41,15 +41,15 @@ final class FixMarket {
                 "type", "passport", "country", "CH", "fileName", "passport.pdf", "bytes", 1, "sha256", "0".repeat(64));
         int account = call("POST", "/account", token, JsonObject.of("documents", JsonArray.of(passport)))
                 .getInteger("account");
-        call("PUT", "/verification/" + account, operator, JsonObject.of("decision", "verified"));
+        call("PUT", "/verifications/" + account, operator, JsonObject.of("decision", "verified"));
         for (String asset : List.of("USD", "ACME")) {
             call(
                     "POST",
-                    "/deposit",
+                    "/deposits",
                     operator,
                     JsonObject.of("account", account, "asset", asset, "amount", DEPOSIT, "reference", asset));
         }
-        JsonObject key = call("POST", "/key", token, JsonObject.of("label", "fix"));
+        JsonObject key = call("POST", "/keys", token, JsonObject.of("label", "fix"));
         return new Login(token, key.getString("key"), key.getString("secret"));
     }
 

@@ -37,10 +37,10 @@ record Customer(String user, String password) {
                     "operator",
                     Files.readString(folder.resolve("operator-password")).strip()));
             int account = calls.send("POST", "v1/account", own, documents()).getInteger("account");
-            calls.send("PUT", "v1/verification/" + account, operator, new JsonObject().put("decision", "verified"));
+            calls.send("PUT", "v1/verifications/" + account, operator, new JsonObject().put("decision", "verified"));
             calls.send(
                     "POST",
-                    "v1/deposit",
+                    "v1/deposits",
                     operator,
                     new JsonObject()
                             .put("account", account)

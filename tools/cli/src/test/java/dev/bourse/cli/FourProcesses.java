@@ -75,7 +75,8 @@ final class FourProcesses implements AutoCloseable {
 
     /** Returns the newest bars of a symbol from the web server, oldest first. */
     List<JsonObject> bars(String symbol, String period) {
-        return objects(rest("/v1/analysis/candles/" + encoded(symbol) + "?limit=5000&period=" + period), "candles");
+        return objects(
+                rest("/v1/analysis/candles?symbol=" + encoded(symbol) + "&limit=5000&period=" + period), "candles");
     }
 
     /** Stops all processes at the same time by SIGTERM, and checks that they end without errors. */

@@ -148,7 +148,7 @@ class OpenPortsIT {
                     "GET /v1/account",
                     "GET /v1/orders",
                     "GET /v1/risk",
-                    "POST /v1/deposit")) {
+                    "POST /v1/deposits")) {
                 String[] parts = call.split(" ");
                 HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + HOST + ":" + port + parts[1]))
                         .version(HttpClient.Version.HTTP_1_1)

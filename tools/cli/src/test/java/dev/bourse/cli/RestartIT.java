@@ -62,7 +62,7 @@ class RestartIT {
             for (String symbol : symbols()) {
                 String exchange = volumes("/v1/marketdata/candles?resolution=86400&symbol=" + symbol);
                 if (exchange.isEmpty()
-                        || !exchange.equals(volumes("/v1/analysis/candles/" + symbol + "?resolution=86400"))) {
+                        || !exchange.equals(volumes("/v1/analysis/candles?symbol=" + symbol + "&resolution=86400"))) {
                     return false;
                 }
             }
@@ -86,7 +86,7 @@ class RestartIT {
                 for (int resolution : List.of(60, 300, 3_600, 86_400)) {
                     answer.put(
                             "candles " + resolution,
-                            get("/v1/analysis/candles/" + symbol + "?resolution=" + resolution)
+                            get("/v1/analysis/candles?symbol=" + symbol + "&resolution=" + resolution)
                                     .getJsonArray("candles"));
                 }
                 answer.put("signals", signals(symbol));

@@ -180,7 +180,7 @@ final class VenueIT {
                 .map(answer -> answer.body())
                 .otherwise(JsonArray.of())
                 .await();
-        return books.isEmpty() || !books.getJsonObject(0).containsKey("latency")
+        return books.isEmpty() || !books.getJsonObject(0).containsKey("latencyMicros")
                 ? List.of()
                 : Stream.of("bids", "asks")
                         .flatMap(side -> books.getJsonObject(0).getJsonArray(side).stream())

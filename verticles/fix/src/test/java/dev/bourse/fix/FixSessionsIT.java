@@ -68,7 +68,7 @@ class FixSessionsIT {
     void aRevokedKeyEndsItsSession() throws IOException {
         wire.logOn(venue.port(), "");
 
-        venue.call(buyer.token(), "DELETE", "/v1/key/" + buyer.key(), new JsonObject());
+        venue.call(buyer.token(), "DELETE", "/v1/keys/" + buyer.key(), new JsonObject());
 
         wire.expect("35=5|58=The key has expired or was revoked");
         assertThat(wire.read()).isEmpty();
@@ -280,7 +280,7 @@ class FixSessionsIT {
 
     private FixWire withScope(String scope) {
         JsonObject key = venue.call(
-                buyer.token(), "POST", "/v1/key", JsonObject.of("label", scope, "scopes", JsonArray.of(scope)));
+                buyer.token(), "POST", "/v1/keys", JsonObject.of("label", scope, "scopes", JsonArray.of(scope)));
         return new FixWire(new Member("", "", key.getString("key"), key.getString("secret"), 0));
     }
 

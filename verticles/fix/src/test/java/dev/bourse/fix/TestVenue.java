@@ -173,7 +173,7 @@ public final class TestVenue {
                 "0a".repeat(32));
         int account = call(user.token(), "POST", "/v1/account", JsonObject.of("documents", JsonArray.of(passport)))
                 .getInteger("account");
-        operate("PUT", "/v1/verification/" + account, JsonObject.of("decision", "verified"));
+        operate("PUT", "/v1/verifications/" + account, JsonObject.of("decision", "verified"));
         fund(account);
         return new Member(user.user(), user.token(), user.key(), user.secret(), account);
     }
@@ -197,7 +197,7 @@ public final class TestVenue {
 
     private Member withKey(String user) {
         String token = logIn(user, PASSWORD);
-        JsonObject key = call(token, "POST", "/v1/key", JsonObject.of("label", "fix"));
+        JsonObject key = call(token, "POST", "/v1/keys", JsonObject.of("label", "fix"));
         return new Member(user, token, key.getString("key"), key.getString("secret"), 0);
     }
 
@@ -205,7 +205,7 @@ public final class TestVenue {
         Map.of("USD", "1000000", "ACME", "10000")
                 .forEach((asset, amount) -> operate(
                         "POST",
-                        "/v1/deposit",
+                        "/v1/deposits",
                         JsonObject.of("account", account, "asset", asset, "amount", amount, "reference", asset)));
     }
 

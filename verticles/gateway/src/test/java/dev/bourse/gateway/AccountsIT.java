@@ -58,14 +58,14 @@ class AccountsIT {
                 .isEqualTo(new JsonObject("{\"asset\":\"USD\",\"available\":\"998998.000\",\"held\":\"1002.000\"}"));
         JsonObject withdrawal =
                 new JsonObject().put("asset", "USD").put("amount", "998998.001").put("reference", "3");
-        assertThat(gateway.call("POST", "/v1/withdrawal", carl, withdrawal).code())
+        assertThat(gateway.call("POST", "/v1/withdrawals", carl, withdrawal).code())
                 .isEqualTo("insufficient-funds");
-        expect(201, gateway.call("POST", "/v1/withdrawal", carl, withdrawal.put("amount", "998998")));
-        JsonObject again = expect(200, gateway.call("POST", "/v1/withdrawal", carl, withdrawal))
+        expect(201, gateway.call("POST", "/v1/withdrawals", carl, withdrawal.put("amount", "998998")));
+        JsonObject again = expect(200, gateway.call("POST", "/v1/withdrawals", carl, withdrawal))
                 .json();
         assertThat(again.getBoolean("repeated")).isTrue();
         assertThat(again.getString("available")).isEqualTo("0.000");
-        assertThat(gateway.call("POST", "/v1/withdrawal", carl, withdrawal.put("amount", "1"))
+        assertThat(gateway.call("POST", "/v1/withdrawals", carl, withdrawal.put("amount", "1"))
                         .code())
                 .as("the same reference for another amount")
                 .isEqualTo("duplicate-reference");
@@ -85,14 +85,14 @@ class AccountsIT {
                 .json();
         assertThat(account.getString("verification")).isEqualTo("pending");
         assertThat(place(dora, order("buy", "1.00", "1")).code()).isEqualTo("account-not-verified");
-        JsonObject waiting = gateway.call("GET", "/v1/verification", operator, null)
+        JsonObject waiting = gateway.call("GET", "/v1/verifications", operator, null)
                 .json()
                 .getJsonArray("verifications")
                 .getJsonObject(0);
         assertThat(waiting.getString("user")).isEqualTo("dora");
         assertThat(waiting.getJsonArray("documents").getJsonObject(0).getString("type"))
                 .isEqualTo("passport");
-        String path = "/v1/verification/" + account.getInteger("account");
+        String path = "/v1/verifications/" + account.getInteger("account");
         expect(
                 200,
                 gateway.call(
@@ -110,12 +110,12 @@ class AccountsIT {
         String fred = gateway.user(operator, "fred", "trader");
         int account = gateway.openAccount(operator, fred);
         expect(201, place(fred, order("buy", "0.05", "1")));
-        String path = "/v1/account/" + account + "/killSwitch";
+        String path = "/v1/accounts/" + account + "/killSwitch";
         expect(200, gateway.call("PUT", path, operator, new JsonObject().put("engaged", true)));
         assertThat(place(fred, order("buy", "0.05", "1")).code()).isEqualTo("account-killed");
         JsonObject withdrawal =
                 new JsonObject().put("asset", "USD").put("amount", "1").put("reference", "3");
-        assertThat(gateway.call("POST", "/v1/withdrawal", fred, withdrawal).code())
+        assertThat(gateway.call("POST", "/v1/withdrawals", fred, withdrawal).code())
                 .isEqualTo("account-killed");
         assertThat(gateway.call("GET", "/v1/orders?status=ended", fred, null)
                         .json()
@@ -149,7 +149,7 @@ class AccountsIT {
                 .json()
                 .getInteger("account");
         String sent = "/v1/account/documents/" + digest;
-        String stored = "/v1/verification/" + account + "/documents/" + digest;
+        String stored = "/v1/verifications/" + account + "/documents/" + digest;
         assertThat(gateway.call("GET", stored, operator, null).code()).isEqualTo("unknown-document");
 
         expect(200, gateway.call("PUT", sent, greta, new JsonObject().put("content", content)));

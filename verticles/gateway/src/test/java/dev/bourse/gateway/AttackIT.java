@@ -110,9 +110,9 @@ class AttackIT {
         ApiKey key = client.key(client.user(operator, "flooder", "trader"));
         Supplier<Map<String, String>> signed = () -> {
             client.nowNanos.set(System.currentTimeMillis() * 1_000_000);
-            return client.signature(key, "GET", "/v1/key", "");
+            return client.signature(key, "GET", "/v1/keys", "");
         };
-        flood(flooder -> "127.0.3." + (1 + flooder), signed, "/v1/key");
+        flood(flooder -> "127.0.3." + (1 + flooder), signed, "/v1/keys");
     }
 
     @Test

@@ -130,8 +130,8 @@ class BinaryIT extends BinaryVenue {
         post(
                 "/v1/firms/" + firm + "/members",
                 JsonObject.of("user", "broker", "password", TestGateway.PASSWORD, "role", "trader"));
-        post("/v1/deposit", TestGateway.deposit(firm + 1, "USD", "1000", 1));
-        post("/v1/deposit", TestGateway.deposit(firm + 2, "USD", "1000", 1));
+        post("/v1/deposits", TestGateway.deposit(firm + 1, "USD", "1000", 1));
+        post("/v1/deposits", TestGateway.deposit(firm + 2, "USD", "1000", 1));
         key = key(gateway.logIn("broker", TestGateway.PASSWORD), "read", "trade");
         BinaryMember broker = loggedOn(logon -> logon.cancelOnDisconnect(Flag.YES));
 
@@ -156,7 +156,7 @@ class BinaryIT extends BinaryVenue {
     void aRevokedKeyEndsItsSession() throws Exception {
         BinaryMember member = loggedOn(logon -> {});
 
-        expect(200, gateway.call("DELETE", "/v1/key/" + key.key(), token, null));
+        expect(200, gateway.call("DELETE", "/v1/keys/" + key.key(), token, null));
         member.client.place(order -> buy(order, "a"));
 
         assertThat(member.end()).startsWith("KEY_ENDED");
@@ -165,7 +165,7 @@ class BinaryIT extends BinaryVenue {
     @Test
     void aRecordedLogonCannotBeReplayed() throws Exception {
         byte[] logon = new byte[LogonEncoder.BLOCK_LENGTH];
-        key.sign(new LogonEncoder().wrap(new UnsafeBuffer(logon), 0), gateway.clock.millis())
+        key.sign(new LogonEncoder().wrap(new UnsafeBuffer(logon), 0), gateway.clock.micros())
                 .timeoutSeconds(5);
         BinaryMember owner = connect();
         BinaryMember thief = connect();

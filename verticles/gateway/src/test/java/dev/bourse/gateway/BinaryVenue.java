@@ -97,7 +97,7 @@ abstract class BinaryVenue {
     static ApiCredentials key(String token, String... scopes) {
         JsonObject body = JsonObject.of("label", "binary", "scopes", List.of(scopes));
         JsonObject created =
-                expect(201, gateway.call("POST", "/v1/key", token, body)).json();
+                expect(201, gateway.call("POST", "/v1/keys", token, body)).json();
         return new ApiCredentials(created.getString("key"), created.getString("secret"));
     }
 
@@ -108,7 +108,7 @@ abstract class BinaryVenue {
 
     BinaryMember loggedOn(Consumer<LogonEncoder> fields) throws IOException {
         BinaryMember member = connect();
-        member.client.logOn(logon -> fields.accept(key.sign(logon, gateway.clock.millis())));
+        member.client.logOn(logon -> fields.accept(key.sign(logon, gateway.clock.micros())));
         assertThat(member.answer()).isEqualTo("confirmed");
         return member;
     }

@@ -136,8 +136,8 @@ class BrokersIT {
         tried.put("read", gateway.call("GET", "/v1/events?account=" + account, token, null));
         tried.put("trade", gateway.call("POST", "/v1/order", token, buy(account)));
         tried.put("cancel", gateway.call("DELETE", "/v1/orders/all?account=" + firm, token, null));
-        tried.put("limit", gateway.call("PUT", "/v1/account/" + account + "/limits", token, limit));
-        tried.put("limit the firm", gateway.call("PUT", "/v1/account/" + firm + "/limits", token, limit));
+        tried.put("limit", gateway.call("PUT", "/v1/accounts/" + account + "/limits", token, limit));
+        tried.put("limit the firm", gateway.call("PUT", "/v1/accounts/" + firm + "/limits", token, limit));
         tried.put(
                 "allocate",
                 gateway.call(
@@ -157,11 +157,11 @@ class BrokersIT {
                 "withdraw",
                 gateway.call(
                         "POST",
-                        "/v1/withdrawal?account=" + account,
+                        "/v1/withdrawals?account=" + account,
                         token,
                         JsonObject.of("asset", "USD", "amount", "1", "reference", "a")));
         tried.put("manage", gateway.call("GET", "/v1/firms/" + firm + "/members", token, null));
-        String killSwitch = "/v1/account/" + firm + "/killSwitch";
+        String killSwitch = "/v1/accounts/" + firm + "/killSwitch";
         tried.put("kill", gateway.call("PUT", killSwitch, token, JsonObject.of("engaged", true)));
         tried.put("release", gateway.call("PUT", killSwitch, token, JsonObject.of("engaged", false)));
         tried.values().removeIf(answer -> answer.status() == 403);
@@ -272,14 +272,17 @@ class BrokersIT {
     }
 
     private static void fund(int account) {
-        expect(201, gateway.call("POST", "/v1/deposit", operator, TestGateway.deposit(account, "USD", "1000", 1)));
+        expect(201, gateway.call("POST", "/v1/deposits", operator, TestGateway.deposit(account, "USD", "1000", 1)));
     }
 
     private static void limitPosition(int account, int lots) {
         expect(
                 200,
                 gateway.call(
-                        "PUT", "/v1/account/" + account + "/limits", operator, JsonObject.of("maxPositionLots", lots)));
+                        "PUT",
+                        "/v1/accounts/" + account + "/limits",
+                        operator,
+                        JsonObject.of("maxPositionLots", lots)));
     }
 
     private static JsonObject buy(int account) {

@@ -95,7 +95,7 @@ class ContractIT {
 
     @Test
     void everyResponseHasTheServersTimeAndACallReturnsItExactly() {
-        for (String path : List.of("/v1/time", "/v1/nothing", "/v1/key")) {
+        for (String path : List.of("/v1/time", "/v1/nothing", "/v1/keys")) {
             assertThat(gateway.call("GET", path, (String) null, null).headers())
                     .containsEntry("date", "Tue, 14 Nov 2023 22:13:20 GMT");
         }

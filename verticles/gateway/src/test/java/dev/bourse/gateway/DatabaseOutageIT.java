@@ -47,11 +47,11 @@ class DatabaseOutageIT {
             assertThat(gateway.call("PUT", "/v1/session", (String) null, refresh)
                             .code())
                     .isEqualTo("invalid-refresh-token");
-            assertRefused(gateway.call("POST", "/v1/key", ann, new JsonObject()));
+            assertRefused(gateway.call("POST", "/v1/keys", ann, new JsonObject()));
             assertRefused(gateway.call("PUT", "/v1/users/ann", operator, DISABLED));
             JsonObject newcomer = new JsonObject().put("user", "newcomer").put("password", PASSWORD);
             assertRefused(gateway.call("POST", "/v1/user", (String) null, newcomer));
-            String killSwitch = "/v1/account/" + account + "/killSwitch";
+            String killSwitch = "/v1/accounts/" + account + "/killSwitch";
             expect(200, gateway.call("PUT", killSwitch, operator, new JsonObject().put("engaged", true)));
 
             server.start();
@@ -63,7 +63,7 @@ class DatabaseOutageIT {
             assertThat(check.getBoolean("intact")).as(check.encode()).isTrue();
             assertThat(entries(gateway, auditor, "logIn", "ann")).isEqualTo(3);
             assertThat(entries(gateway, auditor, "killSwitch", "operator")).isEqualTo(1);
-            expect(200, gateway.call("GET", "/v1/key", during, null));
+            expect(200, gateway.call("GET", "/v1/keys", during, null));
             expect(201, gateway.call("POST", "/v1/user", (String) null, newcomer));
             expect(200, gateway.call("PUT", "/v1/users/ann", operator, DISABLED));
             assertThat(logIn(gateway, "ann").code()).isEqualTo("user-disabled");

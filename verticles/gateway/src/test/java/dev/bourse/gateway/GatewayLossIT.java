@@ -102,7 +102,7 @@ class GatewayLossIT {
                         .getBoolean("working", true));
         Eventually.equal(
                 parent.get().getString("filledQuantity"),
-                () -> gateway.call("GET", "/v1/order/client:offer", bob, null)
+                () -> gateway.call("GET", "/v1/orders/client:offer", bob, null)
                         .json()
                         .getString("filledQuantity", ""));
     }

@@ -72,7 +72,7 @@ class OrderOptionsIT {
             expect(
                     200,
                     gateway.call(
-                            "PUT", "/v1/order/" + exit.getString("orderId"), ann, JsonObject.of("stopPrice", "99")));
+                            "PUT", "/v1/orders/" + exit.getString("orderId"), ann, JsonObject.of("stopPrice", "99")));
             assertThat(fields(client.next(), "event", "stopPrice", "stopLimitPrice"))
                     .isEqualTo("replaced 99.00 98.00");
 
@@ -106,8 +106,8 @@ class OrderOptionsIT {
         place(bob, order("sell", "100", "1"));
         place(bob, order("sell", "101", "1"));
 
-        JsonObject accepted = post("/v1/order/preview", order("buy", "101", "3"));
-        JsonObject rejected = post("/v1/order/preview", order("buy", "200", "3"));
+        JsonObject accepted = post("/v1/orders/preview", order("buy", "101", "3"));
+        JsonObject rejected = post("/v1/orders/preview", order("buy", "200", "3"));
 
         assertThat(fields(accepted, "accepted", "filledQuantity", "remainingQuantity", "fee", "total", "held"))
                 .isEqualTo("true 2.0 1.0 0.402 201.402 303.606");
@@ -140,7 +140,7 @@ class OrderOptionsIT {
     @Test
     void theDeadMansSwitchCancelsAllOrders() {
         String id = place(ann, order("buy", "100", "1"));
-        JsonObject set = post("/v1/orders/cancel-after", JsonObject.of("seconds", 2));
+        JsonObject set = post("/v1/orders/cancelAfter", JsonObject.of("seconds", 2));
         assertThat(set.getLong("cancelTime") - set.getLong("time")).isEqualTo(2_000_000);
 
         gateway.nowNanos.addAndGet(2_000_000_000L);
@@ -190,7 +190,7 @@ class OrderOptionsIT {
     }
 
     private static JsonObject read(String id) {
-        return expect(200, gateway.call("GET", "/v1/order/" + id, ann, null)).json();
+        return expect(200, gateway.call("GET", "/v1/orders/" + id, ann, null)).json();
     }
 
     private static String fields(JsonObject json, String... names) {

@@ -69,16 +69,16 @@ class OrdersIT {
         assertThat(execution.getString("value")).isEqualTo("25.125");
         assertThat(execution.getString("fee")).isEqualTo("0.050");
         assertThat(execution.getString("liquidity")).isEqualTo("taker");
-        JsonObject rest = gateway.call("GET", "/v1/order/" + sell.getString("id"), bob, null)
+        JsonObject rest = gateway.call("GET", "/v1/orders/" + sell.getString("id"), bob, null)
                 .json();
         assertThat(rest.getString("filledQuantity")).isEqualTo("2.5");
-        assertThat(gateway.call("GET", "/v1/order/" + sell.getString("id"), ann, null)
+        assertThat(gateway.call("GET", "/v1/orders/" + sell.getString("id"), ann, null)
                         .code())
                 .isEqualTo("unknown-order");
-        assertThat(gateway.call("DELETE", "/v1/order/" + sell.getString("id"), ann, null)
+        assertThat(gateway.call("DELETE", "/v1/orders/" + sell.getString("id"), ann, null)
                         .code())
                 .isEqualTo("unknown-order");
-        expect(200, gateway.call("DELETE", "/v1/order/" + sell.getString("id"), bob, null));
+        expect(200, gateway.call("DELETE", "/v1/orders/" + sell.getString("id"), bob, null));
         assertThat(gateway.call("GET", "/v1/orders?status=open", bob, null)
                         .json()
                         .getJsonArray("orders"))
@@ -114,13 +114,13 @@ class OrdersIT {
             assertThat(other.code()).as(change).isEqualTo("duplicate-client-order-id");
         }
         expect(200, place(ann, body));
-        expect(200, gateway.call("DELETE", "/v1/order/client:every%20field", ann, null));
+        expect(200, gateway.call("DELETE", "/v1/orders/client:every%20field", ann, null));
     }
 
     @Test
     void anOrderIsFoundChangedAndCancelledByItsClientOrderId() {
         String uuid = "6f1c2b9e-6a0b-4c9e-9d3e-1b2a3c4d5e6f";
-        String path = "/v1/order/client:" + uuid;
+        String path = "/v1/orders/client:" + uuid;
         for (String id : List.of("9223372036854775807", "1", uuid)) {
             expect(201, place(ann, order("buy", "1.00", "2").put("clientOrderId", id)));
         }
@@ -155,7 +155,7 @@ class OrdersIT {
         assertThat(bought.getString("value")).isEqualTo("90.100");
         assertThat(bought.getString("averagePrice")).isEqualTo("30.03333333");
         assertThat(bought.getString("fee")).isEqualTo("0.180");
-        String path = "/v1/order/" + bought.getString("id");
+        String path = "/v1/orders/" + bought.getString("id");
         assertThat(gateway.call("GET", path, ann, null).json().getString("averagePrice"))
                 .isEqualTo("30.03333333");
         JsonObject cancelled =
@@ -171,12 +171,12 @@ class OrdersIT {
                         200,
                         gateway.call(
                                 "PUT",
-                                "/v1/order/" + id,
+                                "/v1/orders/" + id,
                                 ann,
                                 new JsonObject().put("price", 2.05).put("quantity", "4")))
                 .json();
         assertThat(changed.getString("quantity")).isEqualTo("4.0");
-        assertThat(gateway.call("GET", "/v1/order/" + id, ann, null).json().getString("price"))
+        assertThat(gateway.call("GET", "/v1/orders/" + id, ann, null).json().getString("price"))
                 .isEqualTo("2.05");
         expect(201, place(ann, order("buy", "2.00", "5")));
         assertThat(expect(200, gateway.call("DELETE", "/v1/orders/all", ann, null))
@@ -193,11 +193,11 @@ class OrdersIT {
         expect(201, place(eve, order("buy", "1.05", "1")));
         for (String path : List.of(
                 "/v1/order",
-                "/v1/order/",
-                "/v1/order//",
-                "/v1/order/%20",
-                "/v1/order/0",
-                "/v1/order/x/..",
+                "/v1/orders/",
+                "/v1/orders//",
+                "/v1/orders/%20",
+                "/v1/orders/0",
+                "/v1/orders/x/..",
                 "/v1/orders",
                 "/v1/orders/",
                 "/v1/orders?symbol=",
@@ -209,7 +209,7 @@ class OrdersIT {
                     .as(path)
                     .isBetween(400, 405);
         }
-        assertThat(gateway.call("DELETE", "/v1/order/", eve, null).code()).isEqualTo("unknown-path");
+        assertThat(gateway.call("DELETE", "/v1/orders/", eve, null).code()).isEqualTo("unknown-path");
         JsonObject one = new JsonObject().put("symbol", "ACMEUSD");
         assertThat(gateway.call("DELETE", "/v1/orders/all", eve, one).code()).isEqualTo("unexpected-body");
         try (SocketClient client = new SocketClient(gateway).logIn(eve)) {
@@ -248,12 +248,12 @@ class OrdersIT {
         String id = expect(201, place(ann, order("buy", "2.00", "5"))).json().getString("id");
         for (String field : List.of("price", "quantity", "stopPrice")) {
             JsonObject change = new JsonObject().put("price", "2.05").put(field, 0);
-            assertThat(gateway.call("PUT", "/v1/order/" + id, ann, change).field())
+            assertThat(gateway.call("PUT", "/v1/orders/" + id, ann, change).field())
                     .isEqualTo(field);
         }
-        assertThat(gateway.call("GET", "/v1/order/" + id, ann, null).json().getString("price"))
+        assertThat(gateway.call("GET", "/v1/orders/" + id, ann, null).json().getString("price"))
                 .isEqualTo("2.00");
-        expect(200, gateway.call("DELETE", "/v1/order/" + id, ann, null));
+        expect(200, gateway.call("DELETE", "/v1/orders/" + id, ann, null));
     }
 
     @Test
@@ -338,7 +338,7 @@ class OrdersIT {
         String resting =
                 expect(201, place(gina, order("sell", "900.00", "1"))).json().getString("id");
         expect(201, place(gina, order("buy", "900.00", "1")));
-        assertThat(gateway.call("GET", "/v1/order/" + resting, gina, null)
+        assertThat(gateway.call("GET", "/v1/orders/" + resting, gina, null)
                         .json()
                         .getString("cancelReason"))
                 .isEqualTo("self-trade");

@@ -56,7 +56,7 @@ class OriginsIT {
 
     @Test
     void aPreflightRequestGetsTheAllowedMethodsAndHeaders() {
-        Answer answer = gateway.call("OPTIONS", "/v1/order/17", preflight(PAGE), "");
+        Answer answer = gateway.call("OPTIONS", "/v1/orders/17", preflight(PAGE), "");
         assertThat(answer.status()).isEqualTo(204);
         assertThat(answer.body().length()).isZero();
         assertThat(answer.headers())

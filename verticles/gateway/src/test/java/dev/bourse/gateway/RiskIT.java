@@ -81,7 +81,7 @@ class RiskIT {
 
     @Test
     void anAccountHasItsOwnLimitsAndItsOwnerCanReadThem() {
-        String path = "/v1/account/" + annsAccount + "/limits";
+        String path = "/v1/accounts/" + annsAccount + "/limits";
         set(path, "{\"maxOpenOrders\":1}");
         expect(201, place(ann, order("buy", "1.00", "1")));
         assertThat(place(ann, order("buy", "1.00", "1")).code()).isEqualTo("max-open-orders");
@@ -217,7 +217,7 @@ class RiskIT {
 
     @Test
     void onlyAnEmptyAccountCanBeClosed() {
-        String path = "/v1/account/" + annsAccount;
+        String path = "/v1/accounts/" + annsAccount;
         expect(201, place(ann, order("buy", "1.00", "1")));
         assertThat(gateway.call("DELETE", path, operator, null).code()).isEqualTo("account-has-orders");
         expect(200, gateway.call("DELETE", MARKET + "/orders", operator, null));
@@ -227,7 +227,7 @@ class RiskIT {
                     .put("asset", asset)
                     .put("amount", asset.equals("USD") ? "1000000" : "1000")
                     .put("reference", asset + "-out");
-            String id = expect(201, gateway.call("POST", "/v1/withdrawal", ann, withdrawal))
+            String id = expect(201, gateway.call("POST", "/v1/withdrawals", ann, withdrawal))
                     .json()
                     .getString("id");
             assertThat(gateway.call("DELETE", path, operator, null).code()).isEqualTo("account-has-transfers");

@@ -126,11 +126,11 @@ class RolesIT {
     void anEndedSessionAndARevokedKeyAreRejected() {
         String token = gateway.user(operator, "leaver", "trader");
         TestGateway.ApiKey key = gateway.key(token);
-        TestGateway.expect(200, gateway.signed(key, "GET", "/v1/key", null));
-        TestGateway.expect(200, gateway.call("DELETE", "/v1/key/" + key.id(), token, null));
-        assertThat(gateway.signed(key, "GET", "/v1/key", null).code()).isEqualTo("invalid-signature");
+        TestGateway.expect(200, gateway.signed(key, "GET", "/v1/keys", null));
+        TestGateway.expect(200, gateway.call("DELETE", "/v1/keys/" + key.id(), token, null));
+        assertThat(gateway.signed(key, "GET", "/v1/keys", null).code()).isEqualTo("invalid-signature");
         TestGateway.expect(200, gateway.call("DELETE", "/v1/session", token, null));
-        assertThat(gateway.call("GET", "/v1/key", token, null).code()).isEqualTo("invalid-token");
+        assertThat(gateway.call("GET", "/v1/keys", token, null).code()).isEqualTo("invalid-token");
     }
 
     @Test
@@ -140,7 +140,7 @@ class RolesIT {
         JsonObject change =
                 new JsonObject().put("password", TestGateway.PASSWORD).put("newPassword", "another password");
         TestGateway.expect(200, gateway.call("PUT", "/v1/user/password", token, change));
-        assertThat(gateway.call("GET", "/v1/key", other, null).status()).isEqualTo(401);
+        assertThat(gateway.call("GET", "/v1/keys", other, null).status()).isEqualTo(401);
         JsonObject old = new JsonObject().put("user", "changer").put("password", TestGateway.PASSWORD);
         assertThat(gateway.call("POST", "/v1/session", (String) null, old).code())
                 .isEqualTo("wrong-password");

@@ -98,7 +98,7 @@ class RoutingIT {
         assertThat(output.replace("\"", ""))
                 .doesNotContain("code:")
                 .containsSubsequence(
-                        "asks:[{price:29.90,quantity:2,venue:kraken,age:40000}",
+                        "asks:[{price:29.90,quantity:2,venue:kraken,ageMicros:40000}",
                         "venue:coinbase,access:unavailable",
                         "paper:true",
                         "status:filled",
@@ -164,11 +164,11 @@ class RoutingIT {
         IntStream.range(0, 3).forEach(each -> place(twap));
         assertThat(gateway.call("POST", ORDERS, trader, twap).code()).isEqualTo("too-many-parent-orders");
 
-        expect(200, gateway.call("DELETE", "/v1/key/" + key.id(), trader, null));
+        expect(200, gateway.call("DELETE", "/v1/keys/" + key.id(), trader, null));
         expect(
                 200,
                 gateway.call(
-                        "PUT", "/v1/account/" + account + "/killSwitch", operator, JsonObject.of("engaged", true)));
+                        "PUT", "/v1/accounts/" + account + "/killSwitch", operator, JsonObject.of("engaged", true)));
         gateway.nowNanos.addAndGet(1_000_000_000);
 
         Eventually.equal(List.of("not-allowed", "account-killed", "account-killed", "account-killed"), this::reasons);
@@ -191,7 +191,7 @@ class RoutingIT {
                         .getString("status"))
                 .isEqualTo("paused");
 
-        expect(200, gateway.call("POST", "/v1/orders/cancel-after", trader, JsonObject.of("seconds", 1)));
+        expect(200, gateway.call("POST", "/v1/orders/cancelAfter", trader, JsonObject.of("seconds", 1)));
         gateway.nowNanos.addAndGet(1_000_000_000);
         place(buy());
         gateway.nowNanos.addAndGet(5_000_000_000L);
@@ -253,7 +253,7 @@ class RoutingIT {
         request.response()
                 .setStatusCode(request.path().equals("/v1/analysis/books/ACME%2FUSD") ? 200 : 503)
                 .end("""
-                    {"books":[{"venue":"kraken","time":%d,"latency":25000,"bids":[],
+                    {"books":[{"venue":"kraken","time":%d,"latencyMicros":25000,"bids":[],
                      "asks":[{"price":"29.90","quantity":"2"},{"price":"29.99","quantity":"9"}]}]}
                     """.formatted(gateway.clock.nanos() / 1_000 - age));
     }

@@ -37,14 +37,14 @@ class SecurityIT {
             Map<String, String> old = gateway.signature(key, "GET", "/v1/users", "");
             gateway.nowNanos.addAndGet(11_000_000_000L);
             assertThat(gateway.call("GET", "/v1/users", old, "").field()).isEqualTo("Bourse-Timestamp");
-            Map<String, String> other = gateway.signature(key, "GET", "/v1/key", "");
+            Map<String, String> other = gateway.signature(key, "GET", "/v1/keys", "");
             assertThat(gateway.call("GET", "/v1/users", other, "").field()).isEqualTo("Bourse-Signature");
             Map<String, String> half = new HashMap<>(gateway.signature(key, "GET", "/v1/users", ""));
             half.remove("Bourse-Nonce");
             assertThat(gateway.call("GET", "/v1/users", half, "").status()).isEqualTo(401);
             String body = new JsonObject().put("label", "a").encode();
-            Map<String, String> ofBody = gateway.signature(key, "POST", "/v1/key", body);
-            assertThat(gateway.call("POST", "/v1/key", ofBody, body.replace("\"a\"", "\"b\""))
+            Map<String, String> ofBody = gateway.signature(key, "POST", "/v1/keys", body);
+            assertThat(gateway.call("POST", "/v1/keys", ofBody, body.replace("\"a\"", "\"b\""))
                             .field())
                     .isEqualTo("Bourse-Signature");
         }
@@ -175,8 +175,8 @@ class SecurityIT {
             gateway.nowNanos.addAndGet(5_000_000_000L);
             token = gateway.operator();
             key = gateway.key(token);
-            accepted = gateway.signature(key, "GET", "/v1/key", "");
-            expect(200, gateway.call("GET", "/v1/key", accepted, ""));
+            accepted = gateway.signature(key, "GET", "/v1/keys", "");
+            expect(200, gateway.call("GET", "/v1/keys", accepted, ""));
             try (Stream<Path> files = Files.list(folder)) {
                 assertThat(files.toList())
                         .allSatisfy(file -> assertThat(Files.getPosixFilePermissions(file))
@@ -192,11 +192,11 @@ class SecurityIT {
         }
         try (TestGateway again = TestGateway.start(folder, Map.of())) {
             again.nowNanos.addAndGet(6_000_000_000L);
-            expect(200, again.call("GET", "/v1/key", token, null));
-            assertThat(again.call("GET", "/v1/key", accepted, "").field())
+            expect(200, again.call("GET", "/v1/keys", token, null));
+            assertThat(again.call("GET", "/v1/keys", accepted, "").field())
                     .as("a request is accepted once, also after a restart")
                     .isEqualTo("Bourse-Nonce");
-            expect(200, again.signed(key, "GET", "/v1/key", null));
+            expect(200, again.signed(key, "GET", "/v1/keys", null));
         }
     }
 

@@ -72,7 +72,7 @@ class SequencerIT {
 
                 assertThat(openOrders(gateway, ann))
                         .containsExactlyInAnyOrderElementsOf(numbered().boxed().toList());
-                JsonObject filled = expect(200, gateway.call("GET", "/v1/order/" + bought, ann, null))
+                JsonObject filled = expect(200, gateway.call("GET", "/v1/orders/" + bought, ann, null))
                         .json();
                 assertThat(filled.getString("filledQuantity")).isEqualTo("5.0");
                 // 5 were bought at 10.00, with a taker fee of 20 basis points. Open orders hold a part of the rest.

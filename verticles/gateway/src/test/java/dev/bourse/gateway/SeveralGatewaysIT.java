@@ -56,16 +56,16 @@ class SeveralGatewaysIT {
     void aUserAKeyAndAPasswordAreKnownToBothAndADisabledUserIsRejectedByBoth() {
         String ann = first.user(operator, "ann", "trader");
         ApiKey key = first.key(ann);
-        Eventually.equal(200, () -> second.signed(key, "GET", "/v1/key", null).status());
+        Eventually.equal(200, () -> second.signed(key, "GET", "/v1/keys", null).status());
         JsonObject change = new JsonObject().put("password", PASSWORD).put("newPassword", "another password");
         expect(200, second.call("PUT", "/v1/user/password", ann, change.put("keepKeys", true)));
-        Eventually.equal(401, () -> first.call("GET", "/v1/key", ann, null).status());
+        Eventually.equal(401, () -> first.call("GET", "/v1/keys", ann, null).status());
         String again = first.logIn("ann", "another password");
 
         expect(200, first.call("PUT", "/v1/users/ann", operator, new JsonObject().put("enabled", false)));
 
-        Eventually.equal(401, () -> second.call("GET", "/v1/key", again, null).status());
-        Eventually.equal(401, () -> second.signed(key, "GET", "/v1/key", null).status());
+        Eventually.equal(401, () -> second.call("GET", "/v1/keys", again, null).status());
+        Eventually.equal(401, () -> second.signed(key, "GET", "/v1/keys", null).status());
         assertThat(logIn(second, "ann", "another password").code()).isEqualTo("user-disabled");
     }
 
@@ -82,21 +82,21 @@ class SeveralGatewaysIT {
 
         assertThat(copied.code()).isEqualTo("invalid-refresh-token");
         String token = next.getString("accessToken");
-        Eventually.equal(401, () -> second.call("GET", "/v1/key", token, null).status());
+        Eventually.equal(401, () -> second.call("GET", "/v1/keys", token, null).status());
     }
 
     @Test
     void aSignedRequestIsNotAcceptedByTheOtherGatewayAsWell() {
         ApiKey key = first.key(operator);
         long before = sharedSignatures();
-        Map<String, String> signed = first.signature(key, "GET", "/v1/key", "");
-        expect(200, first.call("GET", "/v1/key", signed, ""));
+        Map<String, String> signed = first.signature(key, "GET", "/v1/keys", "");
+        expect(200, first.call("GET", "/v1/keys", signed, ""));
         Eventually.equal(true, () -> sharedSignatures() > before);
         // Gateways read changes in their order, so one that knows this user knows the signature.
         first.user(operator, "later", "trader");
         Eventually.equal(201, () -> logIn(second, "later", PASSWORD).status());
 
-        assertThat(second.call("GET", "/v1/key", signed, "").field()).isEqualTo("Bourse-Nonce");
+        assertThat(second.call("GET", "/v1/keys", signed, "").field()).isEqualTo("Bourse-Nonce");
     }
 
     @Test

@@ -82,7 +82,7 @@ class SocketIT {
                             + "\"side\":\"buy\",\"orderType\":\"limit\",\"timeInForce\":\"gtc\",\"postOnly\":false,"
                             + "\"price\":\"50.00\",\"quantity\":\"3.0\"}"));
         }
-        expect(200, gateway.call("DELETE", "/v1/order/" + id, ann, null));
+        expect(200, gateway.call("DELETE", "/v1/orders/" + id, ann, null));
         try (SocketClient again = loggedIn(ann)) {
             again.send("{\"type\":\"subscribe\",\"after\":" + before + "}");
             List<String> events = List.of("accepted " + id, "executed " + id, "cancelled " + id);

@@ -1,8 +1,11 @@
 package dev.bourse.gateway;
 
+import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.gateway.users.identity.Signatures;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.Contract;
+import dev.bourse.platform.http.ContractAnswers;
 import dev.bourse.platform.http.ContractCalls;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
@@ -28,7 +31,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** A real gateway and the real core in one process, with a test clock, and a client of it. */
+/**
+ * A real gateway and the real core in one process, with a test clock, and a client that holds each answer against the
+ * contract.
+ */
 final class TestGateway implements AutoCloseable {
     static final String PASSWORD = "correct horse battery";
 
@@ -53,6 +59,8 @@ final class TestGateway implements AutoCloseable {
     private final GatewayGroup group = new GatewayGroup();
     private final int processPort;
     private final AtomicLong nonces = new AtomicLong(10_000_000);
+
+    private @Nullable ContractAnswers contract;
 
     record Answer(int status, Map<String, String> headers, Buffer body) {
         JsonObject json() {
@@ -123,7 +131,7 @@ final class TestGateway implements AutoCloseable {
     }
 
     Map<String, String> signature(ApiKey key, String method, String path, String body) {
-        String timestamp = String.valueOf(clock.millis());
+        String timestamp = String.valueOf(clock.micros());
         String nonce = "nonce-" + nonces.incrementAndGet();
         String signed = Signatures.text(method, path, timestamp, nonce, body.getBytes(StandardCharsets.UTF_8));
         return Map.of(
@@ -154,10 +162,20 @@ final class TestGateway implements AutoCloseable {
                     .compose(request -> request.send(Buffer.buffer(body)))
                     .compose(response -> response.body().map(bytes -> answer(response, bytes)))
                     .onComplete(answered));
-            return answered.future().await(60, TimeUnit.SECONDS);
+            Answer answer = answered.future().await(60, TimeUnit.SECONDS);
+            contract().check(method, path, answer.status(), answer.body());
+            return answer;
         } catch (TimeoutException timeout) {
             throw new IllegalStateException(timeout);
         }
+    }
+
+    private synchronized ContractAnswers contract() throws TimeoutException {
+        if (contract == null) {
+            contract =
+                    new ContractAnswers(Contract.read(caller, GatewayApi.GROUP).await(60, TimeUnit.SECONDS));
+        }
+        return contract;
     }
 
     private static Answer answer(HttpClientResponse response, Buffer body) {
@@ -189,7 +207,7 @@ final class TestGateway implements AutoCloseable {
     }
 
     ApiKey key(String token) {
-        JsonObject json = expect(201, call("POST", "/v1/key", token, new JsonObject().put("label", "bot")))
+        JsonObject json = expect(201, call("POST", "/v1/keys", token, new JsonObject().put("label", "bot")))
                 .json();
         return new ApiKey(json.getString("key"), Secret.ofText(json.getString("secret")));
     }
@@ -237,9 +255,11 @@ final class TestGateway implements AutoCloseable {
         int account = expect(201, call("POST", "/v1/account", trader, documents()))
                 .json()
                 .getInteger("account");
-        expect(200, call("PUT", "/v1/verification/" + account, operator, new JsonObject().put("decision", "verified")));
-        expect(201, call("POST", "/v1/deposit", operator, deposit(account, "USD", "1000000", 1)));
-        expect(201, call("POST", "/v1/deposit", operator, deposit(account, "ACME", "1000", 2)));
+        expect(
+                200,
+                call("PUT", "/v1/verifications/" + account, operator, new JsonObject().put("decision", "verified")));
+        expect(201, call("POST", "/v1/deposits", operator, deposit(account, "USD", "1000000", 1)));
+        expect(201, call("POST", "/v1/deposits", operator, deposit(account, "ACME", "1000", 2)));
         return account;
     }
 

@@ -50,7 +50,7 @@ class TransfersIT {
                 .isEqualTo("paid");
 
         assertThat(money(ann)).isEqualTo("999700.000 and 0.000 held");
-        JsonObject again = expect(200, gateway.call("POST", "/v1/withdrawal", ann, transfer("300", "rent")))
+        JsonObject again = expect(200, gateway.call("POST", "/v1/withdrawals", ann, transfer("300", "rent")))
                 .json();
         assertThat(again.getBoolean("repeated")).isTrue();
         assertThat(again.getString("status")).isEqualTo("paid");
@@ -70,7 +70,7 @@ class TransfersIT {
     @Test
     void aRequestedDepositIsAddedWhenItIsPaid() {
         String cleo = trader("cleo");
-        JsonObject deposit = expect(201, gateway.call("POST", "/v1/deposit/request", cleo, transfer("500", "salary")))
+        JsonObject deposit = expect(201, gateway.call("POST", "/v1/deposits/requests", cleo, transfer("500", "salary")))
                 .json();
         expect(200, change(deposit, "approved", ""));
         assertThat(money(cleo)).isEqualTo("1000000.000 and 0.000 held");
@@ -87,12 +87,12 @@ class TransfersIT {
                 .put("type", "withdrawal")
                 .put("amount", "999000")
                 .put("reference", "1000 and not 1000000");
-        String path = "/v1/transfers/" + first.getString("id") + "/correction";
+        String path = "/v1/transfers/" + first.getString("id") + "/corrections";
         JsonObject correction =
                 expect(201, gateway.call("POST", path, operator, body)).json();
         assertThat(correction.getString("corrects")).isEqualTo(first.getString("id"));
         assertThat(correction.getString("available")).isEqualTo("1000.000");
-        assertThat(gateway.call("POST", "/v1/transfers/1/correction", operator, body)
+        assertThat(gateway.call("POST", "/v1/transfers/1/corrections", operator, body)
                         .code())
                 .isEqualTo("unknown-transfer");
     }
@@ -117,7 +117,7 @@ class TransfersIT {
                 .isEqualTo("not-allowed");
         JsonObject page = expect(200, gateway.call("GET", "/v1/transfers?limit=2", operator, null))
                 .json();
-        assertThat(references(operator, "?limit=1&before=" + page.getString("next")))
+        assertThat(references(operator, "?limit=1&after=" + page.getString("next")))
                 .containsExactly("first");
     }
 
@@ -137,14 +137,14 @@ class TransfersIT {
 
     @Test
     void feesAreWithdrawnFromTheAccountOfTheExchange() {
-        assertThat(gateway.call("POST", "/v1/fees/withdrawal", operator, transfer("100000000", "too much"))
+        assertThat(gateway.call("POST", "/v1/fees/withdrawals", operator, transfer("100000000", "too much"))
                         .code())
                 .isEqualTo("insufficient-funds");
         String hugo = trader("hugo");
         String iris = trader("iris");
         expect(201, gateway.call("POST", "/v1/order", hugo, TestGateway.order("sell", "100.00", "10")));
         expect(201, gateway.call("POST", "/v1/order", iris, TestGateway.order("buy", "100.00", "10")));
-        JsonObject fees = expect(201, gateway.call("POST", "/v1/fees/withdrawal", operator, transfer("3", "May")))
+        JsonObject fees = expect(201, gateway.call("POST", "/v1/fees/withdrawals", operator, transfer("3", "May")))
                 .json();
         assertThat(fees.getInteger("account")).isZero();
         expect(200, change(fees, "approved", ""));
@@ -163,7 +163,7 @@ class TransfersIT {
     }
 
     private static JsonObject withdraw(String token, String amount, String reference) {
-        return expect(201, gateway.call("POST", "/v1/withdrawal", token, transfer(amount, reference)))
+        return expect(201, gateway.call("POST", "/v1/withdrawals", token, transfer(amount, reference)))
                 .json();
     }
 

@@ -105,14 +105,14 @@ class UsersIT {
         assertThat(changed.json().getBoolean("enabled")).isFalse();
         assertThat(session.get(60, TimeUnit.SECONDS)).isEqualTo((short) 4002);
         assertThat(signed.get(60, TimeUnit.SECONDS)).isEqualTo((short) 4002);
-        assertThat(gateway.call("GET", "/v1/key", token, null).status()).isEqualTo(401);
-        assertThat(gateway.signed(key, "GET", "/v1/key", null).status()).isEqualTo(401);
+        assertThat(gateway.call("GET", "/v1/keys", token, null).status()).isEqualTo(401);
+        assertThat(gateway.signed(key, "GET", "/v1/keys", null).status()).isEqualTo(401);
         assertThat(logIn("disabled", PASSWORD).code()).isEqualTo("user-disabled");
 
         expect(200, gateway.call("PUT", "/v1/users/disabled", operator, new JsonObject().put("enabled", true)));
         expect(201, logIn("disabled", PASSWORD));
-        expect(200, gateway.signed(key, "GET", "/v1/key", null));
-        assertThat(gateway.call("GET", "/v1/key", token, null).status())
+        expect(200, gateway.signed(key, "GET", "/v1/keys", null));
+        assertThat(gateway.call("GET", "/v1/keys", token, null).status())
                 .as("an ended session does not come back")
                 .isEqualTo(401);
     }
@@ -124,8 +124,8 @@ class UsersIT {
         String generated = expect(200, gateway.call("PUT", "/v1/users/forgetful/password", operator, new JsonObject()))
                 .json()
                 .getString("password");
-        assertThat(gateway.call("GET", "/v1/key", token, null).status()).isEqualTo(401);
-        assertThat(gateway.signed(key, "GET", "/v1/key", null).status()).isEqualTo(401);
+        assertThat(gateway.call("GET", "/v1/keys", token, null).status()).isEqualTo(401);
+        assertThat(gateway.signed(key, "GET", "/v1/keys", null).status()).isEqualTo(401);
         assertThat(logIn("forgetful", PASSWORD).code()).isEqualTo("wrong-password");
         expect(201, logIn("forgetful", generated));
     }
@@ -139,11 +139,11 @@ class UsersIT {
                 .put("newPassword", "another password")
                 .put("keepKeys", true);
         expect(200, gateway.call("PUT", "/v1/user/password", token, keep));
-        expect(200, gateway.signed(key, "GET", "/v1/key", null));
+        expect(200, gateway.signed(key, "GET", "/v1/keys", null));
         String next = expect(201, logIn("careful", "another password")).json().getString("accessToken");
         JsonObject all = new JsonObject().put("password", "another password").put("newPassword", PASSWORD);
         expect(200, gateway.call("PUT", "/v1/user/password", next, all));
-        assertThat(gateway.signed(key, "GET", "/v1/key", null).status()).isEqualTo(401);
+        assertThat(gateway.signed(key, "GET", "/v1/keys", null).status()).isEqualTo(401);
     }
 
     @Test
@@ -160,12 +160,12 @@ class UsersIT {
         JsonObject ended = expect(200, gateway.call("DELETE", "/v1/users/watched/sessions", operator, null))
                 .json();
         assertThat(ended.getInteger("endedSessions")).isEqualTo(1);
-        assertThat(gateway.call("GET", "/v1/key", token, null).status()).isEqualTo(401);
-        expect(200, gateway.signed(key, "GET", "/v1/key", null));
+        assertThat(gateway.call("GET", "/v1/keys", token, null).status()).isEqualTo(401);
+        expect(200, gateway.signed(key, "GET", "/v1/keys", null));
 
         expect(200, gateway.call("DELETE", "/v1/users/watched/keys/" + key.id(), operator, null));
         assertThat(signed.get(60, TimeUnit.SECONDS)).isEqualTo((short) 4002);
-        assertThat(gateway.signed(key, "GET", "/v1/key", null).status()).isEqualTo(401);
+        assertThat(gateway.signed(key, "GET", "/v1/keys", null).status()).isEqualTo(401);
     }
 
     @Test
@@ -185,41 +185,41 @@ class UsersIT {
                 new JsonObject().put("asset", "USD").put("amount", "1").put("reference", 1);
         assertThat(gateway.signed(reads, "POST", "/v1/order", order).code()).isEqualTo("scope-missing");
         assertThat(gateway.signed(usual, "POST", "/v1/order", order).code()).isEqualTo("no-account");
-        assertThat(gateway.signed(usual, "POST", "/v1/withdrawal", withdrawal).code())
+        assertThat(gateway.signed(usual, "POST", "/v1/withdrawals", withdrawal).code())
                 .isEqualTo("scope-missing");
         for (ApiKey key : List.of(usual, reads)) {
-            expect(200, gateway.signed(key, "GET", "/v1/key", null));
+            expect(200, gateway.signed(key, "GET", "/v1/keys", null));
             JsonObject change = new JsonObject().put("password", PASSWORD).put("newPassword", "another password");
-            assertThat(gateway.signed(key, "POST", "/v1/key", new JsonObject()).code())
+            assertThat(gateway.signed(key, "POST", "/v1/keys", new JsonObject()).code())
                     .isEqualTo("scope-missing");
             assertThat(gateway.signed(key, "PUT", "/v1/user/password", change).code())
                     .isEqualTo("scope-missing");
-            assertThat(gateway.signed(key, "DELETE", "/v1/key/" + usual.id(), null)
+            assertThat(gateway.signed(key, "DELETE", "/v1/keys/" + usual.id(), null)
                             .code())
                     .isEqualTo("scope-missing");
         }
         JsonObject tooMuch = new JsonObject().put("scopes", new JsonArray(List.of("operate")));
-        assertThat(gateway.call("POST", "/v1/key", token, tooMuch).field()).isEqualTo("scopes");
+        assertThat(gateway.call("POST", "/v1/keys", token, tooMuch).field()).isEqualTo("scopes");
     }
 
     @Test
     void aKeyIsAcceptedFromItsAddressesAndUntilItExpires() {
         String token = gateway.user(operator, "placed", "trader");
         ApiKey elsewhere = key(token, new JsonObject().put("addresses", new JsonArray(List.of("192.0.2.0/24"))));
-        assertThat(gateway.signed(elsewhere, "GET", "/v1/key", null).code()).isEqualTo("address-not-allowed");
+        assertThat(gateway.signed(elsewhere, "GET", "/v1/keys", null).code()).isEqualTo("address-not-allowed");
         ApiKey here = key(token, new JsonObject().put("addresses", new JsonArray(List.of("127.0.0.0/8"))));
-        expect(200, gateway.signed(here, "GET", "/v1/key", null));
+        expect(200, gateway.signed(here, "GET", "/v1/keys", null));
         JsonObject wrong = new JsonObject().put("addresses", new JsonArray(List.of("everywhere")));
-        assertThat(gateway.call("POST", "/v1/key", token, wrong).field()).isEqualTo("addresses");
+        assertThat(gateway.call("POST", "/v1/keys", token, wrong).field()).isEqualTo("addresses");
         JsonObject past = new JsonObject().put("expireTime", 1);
-        assertThat(gateway.call("POST", "/v1/key", token, past).field()).isEqualTo("expireTime");
+        assertThat(gateway.call("POST", "/v1/keys", token, past).field()).isEqualTo("expireTime");
     }
 
     @Test
     void theAuditLogHasLoginsAndCallsOfOperatorsWithoutSecrets() {
         gateway.user(operator, "audited", "trader");
         assertThat(logIn("audited", "a wrong password").status()).isEqualTo(401);
-        gateway.call("PUT", "/v1/verification/4000", operator, new JsonObject().put("decision", "verified"));
+        gateway.call("PUT", "/v1/verifications/4000", operator, new JsonObject().put("decision", "verified"));
         gateway.call("POST", "/v1/order", operator, TestGateway.order("buy", "1", "1"));
 
         List<JsonObject> entries = entries("");
@@ -263,8 +263,8 @@ class UsersIT {
 
         expect(200, gateway.call("PUT", "/v1/users/promoted/role", operator, JsonObject.of("role", "auditor")));
 
-        assertThat(gateway.call("GET", "/v1/key", token, null).status()).isEqualTo(401);
-        assertThat(gateway.signed(key, "GET", "/v1/key", null).status()).isEqualTo(401);
+        assertThat(gateway.call("GET", "/v1/keys", token, null).status()).isEqualTo(401);
+        assertThat(gateway.signed(key, "GET", "/v1/keys", null).status()).isEqualTo(401);
         Answer found =
                 expect(200, gateway.call("GET", "/v1/users?search=Promot", gateway.logIn("promoted", PASSWORD), null));
         assertThat(found.json().getInteger("total")).isEqualTo(1);
@@ -281,7 +281,7 @@ class UsersIT {
 
     private static ApiKey key(String token, JsonObject options) {
         JsonObject json =
-                expect(201, gateway.call("POST", "/v1/key", token, options)).json();
+                expect(201, gateway.call("POST", "/v1/keys", token, options)).json();
         return new ApiKey(json.getString("key"), Secret.ofText(json.getString("secret")));
     }
 

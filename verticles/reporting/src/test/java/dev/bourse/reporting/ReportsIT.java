@@ -209,7 +209,7 @@ class ReportsIT {
         while (next.isPresent()) {
             Answer page = get("trades?limit=3" + next.get(), token(Role.AUDITOR));
             page.rows().forEach(row -> sequences.add(((JsonObject) row).getLong("sequence")));
-            next = Optional.ofNullable(page.json().getString("next")).map(key -> "&before=" + key);
+            next = Optional.ofNullable(page.json().getString("next")).map(key -> "&after=" + key);
         }
         assertThat(sequences)
                 .hasSize(22)
@@ -323,8 +323,8 @@ class ReportsIT {
         trades?symbol=NONE                       | AUDITOR | 404 | unknown-instrument
         trades?symbol=A'%3BDROP%20TABLE%20x      | AUDITOR | 404 | unknown-instrument
         trades?symbol=A%00                       | AUDITOR | 400 | invalid-parameter
-        trades?before=1                          | AUDITOR | 400 | invalid-parameter
-        trades?before=1.1)%20OR%20(1=1           | AUDITOR | 400 | invalid-parameter
+        trades?after=1                           | AUDITOR | 400 | invalid-parameter
+        trades?after=1.1)%20OR%20(1=1            | AUDITOR | 400 | invalid-parameter
         trades?limit=10001                       | AUDITOR | 400 | invalid-parameter
         trades?acount=1                          | AUDITOR | 400 | unknown-parameter
         settlement                               | AUDITOR | 400 | missing-parameter

@@ -104,11 +104,11 @@ class RestIT {
 
     @Test
     void instrumentsAreFoundBySearchInPages() throws Exception {
-        JsonObject page = valid("analysisInstruments", get("/v1/analysis/instruments?search=s0001&offset=1&limit=2"));
+        JsonObject page = valid("analysisInstruments", get("/v1/analysis/instruments?search=s0001&after=1&limit=2"));
         assertThat(page).isEqualTo(new JsonObject("""
             {"total":10,"instruments":[
             {"symbol":"S00011","tickSize":"0.01","lotSize":"1"},
-            {"symbol":"S00012","tickSize":"0.01","lotSize":"1"}]}\
+            {"symbol":"S00012","tickSize":"0.01","lotSize":"1"}],"next":"3"}\
             """));
         assertThat(valid("analysisInstruments", get("/v1/analysis/instruments")).getJsonArray("instruments"))
                 .hasSize(100);
@@ -131,14 +131,14 @@ class RestIT {
     @Test
     void candlesHaveDecimalsAndIndicatorsOverEarlierCandles() throws Exception {
         JsonObject candles =
-                valid("analysisCandles", get("/v1/analysis/candles/S00005?period=60s&limit=1&indicators=atr"));
+                valid("analysisCandles", get("/v1/analysis/candles?symbol=S00005&period=60s&limit=1&indicators=atr"));
         assertThat(candles).isEqualTo(new JsonObject("""
             {"symbol":"S00005","period":"1m","candles":[
             {"start":23940000000,"end":24000000000,"open":"100.00","high":"102.00","low":"99.00","close":"101.00",
                 "volume":"700","buyVolume":"400","sellVolume":"200","turnover":"70350.00","trades":12,
                 "vwap":"100.500000","indicators":{"atr_14":"3.000000"}}]}\
             """));
-        assertThat(valid("analysisCandles", get("/v1/analysis/candles/S00005?resolution=86400"))
+        assertThat(valid("analysisCandles", get("/v1/analysis/candles?symbol=S00005&resolution=86400"))
                         .getJsonArray("candles"))
                 .hasSize(300);
     }
@@ -146,7 +146,7 @@ class RestIT {
     @Test
     void anEndTimeSelectsOlderCandlesAndARealMarketInventsNothing() throws Exception {
         JsonObject older =
-                valid("analysisCandles", get("/v1/analysis/candles/S00005?endTime=120000000&simulated=true"));
+                valid("analysisCandles", get("/v1/analysis/candles?symbol=S00005&endTime=120000000&simulated=true"));
 
         assertThat(older.getJsonArray("candles"))
                 .map(candle -> ((JsonObject) candle).getLong("start"))
@@ -176,19 +176,19 @@ class RestIT {
     @ParameterizedTest
     @CsvSource({
         "/v1/analysis/instruments?search=aaaaaaaaaabbbbbbbbbbccccccccccddd, search",
-        "/v1/analysis/instruments?offset=-1, offset",
-        "/v1/analysis/instruments?offset=x, offset",
+        "/v1/analysis/instruments?after=-1, after",
+        "/v1/analysis/instruments?after=x, after",
         "/v1/analysis/instruments?limit=10001, limit",
         "/v1/analysis/instruments?limit=1.5, limit",
         "/v1/analysis/instruments?colour=red, colour",
         "/v1/analysis/states/no%22symbol, symbol",
         "/v1/analysis/states/aaaaaaaaaabbbbbbbbbbccccccccccdddaaaaaaaaaabbbbbbbbbbccccccccccddd, symbol",
-        "/v1/analysis/candles/S00001?period=5x, period",
-        "/v1/analysis/candles/S00001?indicators=rsi:0, indicators",
-        "/v1/analysis/candles/S00001?resolution=1, resolution",
-        "/v1/analysis/candles/S00001?resolution=60&limit=0, limit",
-        "/v1/analysis/candles/S00001?resolution=60&limit=5001, limit",
-        "/v1/analysis/candles/%2C?resolution=60, symbol",
+        "/v1/analysis/candles?symbol=S00001&period=5x, period",
+        "/v1/analysis/candles?symbol=S00001&indicators=rsi:0, indicators",
+        "/v1/analysis/candles?symbol=S00001&resolution=1, resolution",
+        "/v1/analysis/candles?symbol=S00001&resolution=60&limit=0, limit",
+        "/v1/analysis/candles?symbol=S00001&resolution=60&limit=5001, limit",
+        "/v1/analysis/candles?symbol=%2C&resolution=60, symbol",
         "/v1/analysis/signals?symbol=%22, symbol",
         "/v1/analysis/signals?engine=a%2Fb, engine",
         "/v1/analysis/signals?limit=0, limit",
@@ -229,7 +229,7 @@ class RestIT {
     @ParameterizedTest
     @CsvSource({
         "/v1/analysis/states/NOPE",
-        "/v1/analysis/candles/NOPE?resolution=60",
+        "/v1/analysis/candles?symbol=NOPE&resolution=60",
         "/v1/analysis/signals?symbol=NOPE"
     })
     void anUnknownInstrumentIsNotFound(String path) throws Exception {
@@ -246,7 +246,7 @@ class RestIT {
         web.deploy(silent.node(), Settings.of(Map.of("web.port", "0", "web.query-timeout", "100ms")))
                 .await(20, TimeUnit.SECONDS);
         silent.stopAnswering();
-        Answer answer = call(HttpMethod.GET, web.port(), "/v1/analysis/candles/S00001?resolution=60", Map.of());
+        Answer answer = call(HttpMethod.GET, web.port(), "/v1/analysis/candles?symbol=S00001&resolution=60", Map.of());
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.json().getString("code")).isEqualTo("unavailable");
         assertThat(answer.header("retry-after")).isEqualTo("1");

@@ -135,7 +135,7 @@ final class ClusterDocument {
                         last.getString("by"),
                         last.getInteger("partitions"),
                         last.getLong("at") * 1_000,
-                        last.getLong("millis")));
+                        last.getLong("durationMicros")));
             }
         }
         return new ProcessReport.Analysis(view.getBoolean("safe"), owners, failovers);

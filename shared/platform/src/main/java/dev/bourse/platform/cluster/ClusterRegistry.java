@@ -106,7 +106,7 @@ public final class ClusterRegistry {
                                 .put("from", failover.from())
                                 .put("partitions", failover.partitions())
                                 .put("at", failover.beganMillis())
-                                .put("millis", failover.millis())));
+                                .put("durationMicros", failover.millis() * 1_000)));
         JsonObject held = new JsonObject();
         ownership.groups().forEach(group -> held.put(group, sequences(ownership.held(group))));
         question.reply(new JsonObject()

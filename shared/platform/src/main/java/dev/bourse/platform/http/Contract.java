@@ -131,7 +131,8 @@ public final class Contract {
     }
 
     /**
-     * Checks a request against the contract.
+     * Checks a request against the contract. Times that are given as text, such as ISO 8601, are replaced by their
+     * microseconds in the two maps.
      *
      * @param id id of the operation
      * @param parameters path and query parameters, as text or as JSON values
@@ -151,7 +152,7 @@ public final class Contract {
                 throw Problem.of(ErrorCode.UNEXPECTED_BODY, id + " takes no body");
             }
         } else if (body != null) {
-            throwIfPresent(schema.fault("", body));
+            throwIfPresent(schema.fault("", schema.convert(body)));
         } else if (operation.bodyRequired()) {
             throw Problem.of(ErrorCode.MISSING_BODY, id + " needs a body");
         }
@@ -187,10 +188,14 @@ public final class Contract {
                         .allowed(known);
             }
         }
-        parameters.forEach((name, value) -> {
-            Schema schema = operation.parameters().get(name);
-            throwIfPresent(schema == null ? null : schema.parameterFault(name, value));
-        });
+        for (Map.Entry<String, @Nullable Object> parameter : parameters.entrySet()) {
+            Schema schema = Objects.requireNonNull(operation.parameters().get(parameter.getKey()));
+            Object value = schema.convert(parameter.getValue());
+            throwIfPresent(schema.parameterFault(parameter.getKey(), value));
+            if (!Objects.equals(value, parameter.getValue())) {
+                parameter.setValue(String.valueOf(value));
+            }
+        }
     }
 
     private static void throwIfPresent(@Nullable Problem fault) {

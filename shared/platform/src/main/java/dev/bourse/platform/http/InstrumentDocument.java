@@ -2,9 +2,8 @@ package dev.bourse.platform.http;
 
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.List;
+import java.util.function.IntFunction;
 
 /** Writes instruments of the analysis by the schema {@code Instrument} of the contract. */
 public final class InstrumentDocument {
@@ -18,10 +17,13 @@ public final class InstrumentDocument {
                 .put("lotSize", Decimals.format(instrument.lotSize(), instrument.sizeDecimals()));
     }
 
-    /** A page of instruments, and the number of all. */
-    public static JsonObject page(int total, List<Instrument> page) {
-        JsonArray instruments = new JsonArray();
-        page.forEach(instrument -> instruments.add(of(instrument)));
-        return new JsonObject().put("total", total).put("instruments", instruments);
+    /** The page that a request asks for, of a list with {@code total} instruments. */
+    public static JsonObject page(ApiRequest request, int total, IntFunction<Instrument> instruments) {
+        return Pages.byPosition(
+                "instruments",
+                total,
+                request.whole("after", 0),
+                request.number("limit", 100),
+                at -> of(instruments.apply(at)));
     }
 }

@@ -6,11 +6,18 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,10 +27,16 @@ import org.jspecify.annotations.Nullable;
  * A JSON schema of a contract. {@link #admits} is the fast check, and {@link #fault} explains what is wrong. A schema
  * with an unsupported keyword cannot be read, so no restriction is ever ignored. Values are exact numbers, texts,
  * booleans, maps and lists. Thread-safe.
+ *
+ * <p>Two rules go beyond JSON Schema. An object that lists its properties allows no others, also if the contract leaves
+ * it open for the readers of answers. And {@code x-also} names a second form of a value: a JSON {@code number} in place
+ * of a text, or a {@code string} of digits or a {@code date-time} in place of an integer.
  */
 public final class Schema {
     private static final Set<String> KEYWORDS = Set.of(
             "description",
+            "examples",
+            "x-also",
             "default",
             "format",
             "type",
@@ -42,7 +55,9 @@ public final class Schema {
             "maxItems");
 
     private static final String SCHEMAS = "#/components/schemas/";
+    private static final String DATE_TIME = "date-time";
     private static final int MAX_DEPTH = 16;
+    private static final int MAX_SCALE = 40;
     private static final int LONG_BITS = 63;
     private static final int MAX_SHOWN = 40;
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,20}(\\.\\d{1,20})?");
@@ -61,6 +76,11 @@ public final class Schema {
     private final Set<String> required;
     private final Map<String, Schema> properties = new LinkedHashMap<>();
     private final boolean closed;
+    private final @Nullable Schema others;
+    private final String also;
+    /** The properties in which {@link #convert} can find something. */
+    private final List<String> convertible;
+
     private final @Nullable Schema items;
     private final int minItems;
     private final int maxItems;
@@ -88,14 +108,17 @@ public final class Schema {
     }
 
     private Schema(JsonObject document, JsonObject schema, int depth) {
-        Object additional = schema.getValue("additionalProperties", true);
-        if (!KEYWORDS.containsAll(schema.fieldNames()) || !(additional instanceof Boolean)) {
+        Object additional = schema.getValue("additionalProperties", !schema.containsKey("properties"));
+        if (!KEYWORDS.containsAll(schema.fieldNames())) {
             throw new IllegalArgumentException("the contract has a schema with an unsupported keyword: " + schema);
         }
         description = schema.getString("description");
         closed = Boolean.FALSE.equals(additional);
+        others = additional instanceof JsonObject each ? of(document, each, depth + 1) : null;
+        also = schema.getString("x-also", "");
         Object type = schema.getValue("type");
-        types = type instanceof JsonArray several ? texts(several) : Set.of(String.valueOf(type));
+        JsonArray kinds = type instanceof JsonArray several ? several.copy() : JsonArray.of(type);
+        types = texts(also.equals("number") ? kinds.add(also) : kinds);
         JsonArray values = schema.getJsonArray("enum");
         allowed = values == null ? null : texts(values);
         String expression = schema.getString("pattern");
@@ -112,12 +135,62 @@ public final class Schema {
         items = each == null ? null : of(document, each, depth + 1);
         minItems = schema.getInteger("minItems", 0);
         maxItems = schema.getInteger("maxItems", Integer.MAX_VALUE);
+        convertible = properties.entrySet().stream()
+                .filter(field -> field.getValue().converts())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private boolean converts() {
+        return also.equals(DATE_TIME) || !convertible.isEmpty() || (items != null && items.converts());
+    }
+
+    /**
+     * Replaces the times that are given as text by their microseconds, so that no handler has to know ISO 8601. Maps
+     * are changed in place. A text that cannot be read stays, and {@link #fault} then names it.
+     */
+    @SuppressWarnings("unchecked") // JSON has only texts as names.
+    @Nullable
+    Object convert(@Nullable Object value) {
+        if (value instanceof String text && also.equals(DATE_TIME)) {
+            return NUMBER.matcher(text).matches() ? new BigDecimal(text) : micros(text);
+        }
+        if (value instanceof Map<?, ?> object) {
+            for (String name : convertible) {
+                Object given = object.get(name);
+                Object converted = Objects.requireNonNull(properties.get(name)).convert(given);
+                if (given instanceof String && !given.equals(converted)) {
+                    ((Map<String, @Nullable Object>) object).put(name, converted);
+                }
+            }
+        } else if (value instanceof List<?> list && items != null) {
+            list.forEach(items::convert);
+        }
+        return value;
+    }
+
+    /**
+     * A time with its offset or a date in UTC. A query turns the plus of an offset into a space. Nothing is rounded.
+     */
+    private static Object micros(String text) {
+        try {
+            Instant time = text.contains("T")
+                    ? OffsetDateTime.parse(text.replace(' ', '+')).toInstant()
+                    : LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();
+            return time.equals(time.truncatedTo(ChronoUnit.MICROS))
+                    ? BigDecimal.valueOf(ChronoUnit.MICROS.between(Instant.EPOCH, time))
+                    : text;
+        } catch (DateTimeException | ArithmeticException noTime) {
+            return text;
+        }
     }
 
     /** Returns true if the schema allows a value. */
     public boolean admits(@Nullable Object value) {
         return (allowed == null || allowed.contains(String.valueOf(value)))
                 && switch (value) {
+                    case String text
+                    when also.equals("string") -> parse(text) instanceof BigDecimal number && number(number);
                     case String text -> types.contains("string") && text(text);
                     case BigDecimal number -> number(number);
                     case Boolean flag -> types.contains("boolean");
@@ -165,9 +238,15 @@ public final class Schema {
         if (allowed != null) {
             return "one of " + allowed;
         }
+        if (also.equals("number") && description != null) {
+            return description;
+        }
         String kind = types.contains("number") ? "a number" : "a whole number";
         String from = above != null ? ", above " + above : minimum != null ? ", at least " + minimum : "";
-        return kind + from + (maximum == null ? "" : ", at most " + maximum);
+        String range = from + (maximum == null ? "" : ", at most " + maximum);
+        return also.equals(DATE_TIME)
+                ? "a time such as 2026-03-02T14:30:00Z, or whole microseconds since 1970 UTC" + range
+                : kind + range;
     }
 
     private Problem typeFault(String field, @Nullable Object value) {
@@ -198,7 +277,7 @@ public final class Schema {
             }
         }
         for (Map.Entry<?, ?> field : object.entrySet()) {
-            Schema property = properties.get(String.valueOf(field.getKey()));
+            Schema property = properties.getOrDefault(String.valueOf(field.getKey()), others);
             Problem fault = property == null ? null : property.fault(before + field.getKey(), field.getValue());
             if (fault != null) {
                 return fault;
@@ -257,6 +336,9 @@ public final class Schema {
     }
 
     private boolean number(BigDecimal number) {
+        if (also.equals("number")) {
+            return Math.abs((long) number.scale()) <= MAX_SCALE && text(number.toPlainString());
+        }
         boolean whole = number.scale() == 0 && number.unscaledValue().bitLength() <= LONG_BITS;
         return (types.contains("number") || (whole && types.contains("integer")))
                 && (minimum == null || number.compareTo(minimum) >= 0)
@@ -269,7 +351,7 @@ public final class Schema {
             return false;
         }
         for (Map.Entry<?, ?> field : object.entrySet()) {
-            Schema property = properties.get(String.valueOf(field.getKey()));
+            Schema property = properties.getOrDefault(String.valueOf(field.getKey()), others);
             if (property == null ? closed : !property.admits(field.getValue())) {
                 return false;
             }

@@ -14,7 +14,7 @@ import java.util.Optional;
 @FunctionalInterface
 public interface SessionSource {
     /** The gateway's path for ended sessions. It needs no authentication. */
-    String PATH = "/v1/session/ended";
+    String PATH = "/v1/sessions/ended";
 
     /**
      * The answer of the gateway.

@@ -38,12 +38,8 @@ final class InstrumentAdmin {
     }
 
     private Future<Reply> list(ApiRequest request) {
-        var all = registry.universe().instruments();
-        List<Instrument> page = all.stream()
-                .skip(request.number("offset", 0))
-                .limit(request.number("limit", 100))
-                .toList();
-        return Future.succeededFuture(Reply.ok(InstrumentDocument.page(all.size(), page)));
+        List<Instrument> all = List.copyOf(registry.universe().instruments());
+        return Future.succeededFuture(Reply.ok(InstrumentDocument.page(request, all.size(), all::get)));
     }
 
     private Future<Reply> add(ApiRequest request) {

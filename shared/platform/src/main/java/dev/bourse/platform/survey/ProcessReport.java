@@ -39,7 +39,7 @@ public record ProcessReport(
     public record Owner(String group, int partition, String owner, long epoch, long applied, long lag) {}
 
     /** @param time microseconds since 1970 at which the death was detected */
-    public record LastFailover(String group, String from, String to, int partitions, long time, long millis) {}
+    public record LastFailover(String group, String from, String to, int partitions, long time, long durationMicros) {}
 
     /** Whether all checks are up. */
     public boolean ready() {

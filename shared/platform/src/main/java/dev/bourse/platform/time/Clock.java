@@ -7,6 +7,11 @@ public interface Clock {
     /** Nanoseconds since 1970 UTC. Processes on the same machine agree to some microseconds. */
     long nanos();
 
+    /** Microseconds since 1970 UTC, as the API counts them. */
+    default long micros() {
+        return nanos() / 1_000;
+    }
+
     /** Milliseconds since 1970 UTC. */
     default long millis() {
         return nanos() / 1_000_000;

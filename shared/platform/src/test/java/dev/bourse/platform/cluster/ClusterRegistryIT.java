@@ -68,7 +68,7 @@ class ClusterRegistryIT {
             assertThat(failover.getString("by")).isEqualTo("one");
             assertThat(failover.getString("from")).isEqualTo("two");
             assertThat(failover.getInteger("partitions")).isEqualTo(lost);
-            assertThat(failover.getLong("millis")).isNotNegative();
+            assertThat(failover.getLong("durationMicros")).isNotNegative();
         }
     }
 

@@ -191,7 +191,9 @@ public final class ContractCalls {
     }
 
     private static JsonObject resolved(JsonObject document, JsonObject given) {
-        return given.containsKey("$ref") ? referred(document, given.getString("$ref")) : given;
+        return given.containsKey("$ref")
+                ? referred(document, given.getString("$ref")).copy().mergeIn(given)
+                : given;
     }
 
     /** A value that a schema allows. Objects have all of their properties. */
@@ -212,7 +214,7 @@ public final class ContractCalls {
             case "integer", "number" ->
                 schema.containsKey("enum")
                         ? schema.getJsonArray("enum").getInteger(0)
-                        : Math.max(1, schema.getInteger("minimum", 1));
+                        : Math.max(1, schema.getLong("minimum", 1L));
             default -> text(schema);
         };
     }

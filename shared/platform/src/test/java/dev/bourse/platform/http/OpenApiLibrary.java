@@ -3,10 +3,13 @@ package dev.bourse.platform.http;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.openapi.contract.OpenAPIContract;
 import io.vertx.openapi.validation.ResponseValidator;
 import io.vertx.openapi.validation.ValidatableResponse;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Checks contracts and responses with the OpenAPI library of Vert.x, independently of {@link Contract}. */
 public final class OpenApiLibrary {
@@ -25,18 +28,34 @@ public final class OpenApiLibrary {
                         .validate(ValidatableResponse.create(200, answer, "application/json"), operation));
     }
 
-    /** Removes what the library does not support: the media type of problem details, and security requirements. */
-    private static JsonObject readable(JsonObject document) {
+    /**
+     * Removes what the library does not support: the media types of problem details and CSV, and security requirements.
+     * Closes the objects of answers, so that a field that the contract does not describe fails a test.
+     */
+    public static JsonObject readable(JsonObject document) {
         JsonObject readable =
                 new JsonObject(document.encode().replace("\"application/problem+json\"", "\"application/json\""));
-        readable.remove("security");
-        JsonObject paths = readable.getJsonObject("paths");
-        for (String path : paths.fieldNames()) {
-            JsonObject operations = paths.getJsonObject(path);
-            operations
-                    .fieldNames()
-                    .forEach(method -> operations.getJsonObject(method).remove("security"));
-        }
+        visit(readable, object -> {
+            object.remove("security");
+            object.remove("text/csv");
+            if (object.getValue("type") instanceof JsonArray) {
+                // The library takes null for a number of the wrong format.
+                object.remove("format");
+            }
+            if (object.containsKey("properties")) {
+                object.put("additionalProperties", false);
+            }
+        });
         return readable;
+    }
+
+    /** Shows each object of a document to a visitor, outer ones first. */
+    public static void visit(@Nullable Object value, Consumer<JsonObject> visitor) {
+        if (value instanceof JsonObject object) {
+            visitor.accept(object);
+            object.forEach(field -> visit(field.getValue(), visitor));
+        } else if (value instanceof JsonArray array) {
+            array.forEach(entry -> visit(entry, visitor));
+        }
     }
 }

@@ -44,7 +44,7 @@ final class BinaryConnection extends Connection {
                 new UnsafeBuffer(new byte[2 * HEADER + LogonEncoder.BLOCK_LENGTH + SubscribeEncoder.BLOCK_LENGTH]);
         LogonEncoder logon = new LogonEncoder().wrapAndApplyHeader(start, 0, new MessageHeaderEncoder());
         new ApiCredentials(trader.key(), trader.secret().text())
-                .sign(logon, Clock.SYSTEM.millis())
+                .sign(logon, Clock.SYSTEM.micros())
                 .timeoutSeconds(300);
         new SubscribeEncoder()
                 .wrapAndApplyHeader(start, logon.limit(), new MessageHeaderEncoder())

@@ -70,7 +70,7 @@ final class OrderRequests {
 
     /** Returns the headers of a signed request. */
     private String signature(String method, String target, String body) {
-        String time = String.valueOf(Clock.SYSTEM.millis());
+        String time = String.valueOf(Clock.SYSTEM.micros());
         String nonce = "n" + NONCES.incrementAndGet();
         String text = Signatures.text(method, target, time, nonce, body.getBytes(StandardCharsets.US_ASCII));
         return "Bourse-Key: " + trader.key() + "\r\nBourse-Timestamp: " + time + "\r\nBourse-Nonce: " + nonce

@@ -101,19 +101,19 @@ final class TradersSetup {
                 new JsonObject().put("user", name).put("password", PASSWORD).put("role", "trader"));
         String token = logIn(name, PASSWORD);
         int account = call("POST", "/v1/account", token, documents()).getInteger("account");
-        call("PUT", "/v1/verification/" + account, operator, new JsonObject().put("decision", "verified"));
+        call("PUT", "/v1/verifications/" + account, operator, new JsonObject().put("decision", "verified"));
         deposit(account, "USD", 1);
         for (int i = 0; i < symbols; i++) {
             deposit(account, "A" + i, 2L + i);
         }
-        JsonObject key = call("POST", "/v1/key", token, new JsonObject().put("label", "bench"));
+        JsonObject key = call("POST", "/v1/keys", token, new JsonObject().put("label", "bench"));
         return new Trader(token, key.getString("key"), Secret.ofText(key.getString("secret")));
     }
 
     private void deposit(int account, String asset, long reference) throws IOException, InterruptedException {
         call(
                 "POST",
-                "/v1/deposit",
+                "/v1/deposits",
                 operator,
                 new JsonObject()
                         .put("account", account)

@@ -104,7 +104,8 @@ final class StatusTables {
                 failover == null
                         ? "-"
                         : failover.getString("by") + " from " + failover.getString("from") + ", "
-                                + failover.getInteger("partitions") + " partitions in " + failover.getLong("millis")
+                                + failover.getInteger("partitions") + " partitions in "
+                                + failover.getLong("durationMicros") / 1_000
                                 + " ms at " + time(failover.getLong("at")));
     }
 

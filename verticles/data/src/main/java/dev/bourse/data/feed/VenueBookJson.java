@@ -24,7 +24,7 @@ final class VenueBookJson {
         if (book.time() > 0) {
             document.put("time", book.time() * 1_000);
         }
-        latency.ifPresent(micros -> document.put("latency", micros));
+        latency.ifPresent(micros -> document.put("latencyMicros", micros));
         List<VenueEvent.Level> bids = book.bids(depth);
         List<VenueEvent.Level> asks = book.asks(depth);
         UnaryOperator<VenueEvent.Level> aligned =

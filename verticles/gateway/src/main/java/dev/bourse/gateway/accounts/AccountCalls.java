@@ -20,15 +20,16 @@ import dev.bourse.gateway.users.identity.KycDocument;
 import dev.bourse.gateway.users.identity.User;
 import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Opens accounts and verifies them. */
 public final class AccountCalls {
@@ -154,10 +155,11 @@ public final class AccountCalls {
 
     private Reply verifications(Request request) {
         long limit = request.parameters().whole("limit", 1, 1_000, 100);
-        JsonArray queue = new JsonArray();
-        exchange.model().pending().stream().limit(limit).forEach(account -> queue.add(verification(account)));
+        long after = request.parameters().whole("after", 0, Long.MAX_VALUE, 0);
+        Set<Account> pending = exchange.model().pending();
+        List<Account> waiting = pending.stream().limit(after + limit).toList();
         return Reply.ok(
-                new JsonObject().put("total", exchange.model().pending().size()).put("verifications", queue));
+                Pages.byPosition("verifications", pending.size(), after, limit, at -> verification(waiting.get(at))));
     }
 
     /** Only a rejection shows its reason, since the trader must know what to send instead. */

@@ -151,7 +151,7 @@ public final class TransferCalls {
                 ? Optional.of(accounts.readSingle(request.principal(), parameters))
                 : Optional.empty();
         Predicate<Transfer> filter = filter(parameters);
-        long before = parameters.whole("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
+        long before = parameters.whole("after", 0, Long.MAX_VALUE, Long.MAX_VALUE);
         int limit = ReadCalls.limit(parameters);
         Iterator<Transfer> newestFirst = account.map(
                         owner -> exchange.model().transfers().before(owner.id(), before))

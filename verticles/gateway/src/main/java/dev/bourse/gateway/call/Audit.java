@@ -158,7 +158,7 @@ public final class Audit {
             JsonArray entries = new JsonArray();
             page.entries().forEach(entry -> entries.add(document(entry)));
             JsonObject body = new JsonObject().put("entries", entries);
-            return Reply.ok(page.next() > 0 ? body.put("next", page.next()) : body);
+            return Reply.ok(page.next() > 0 ? body.put("next", String.valueOf(page.next())) : body);
         });
     }
 
@@ -173,7 +173,7 @@ public final class Audit {
                     if (!check.fault().isEmpty()) {
                         body.put("broken", check.last() + 1).put("fault", check.fault());
                     }
-                    return Reply.ok(check.next() > 0 ? body.put("next", check.next()) : body);
+                    return Reply.ok(check.next() > 0 ? body.put("next", String.valueOf(check.next())) : body);
                 });
     }
 

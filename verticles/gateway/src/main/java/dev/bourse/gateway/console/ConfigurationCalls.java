@@ -10,6 +10,7 @@ import dev.bourse.platform.config.store.ChangeResult.Conflict;
 import dev.bourse.platform.config.store.ChangeResult.Refused;
 import dev.bourse.platform.config.store.ConfigurationChange;
 import dev.bourse.platform.config.store.ConfigurationService;
+import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -67,13 +68,13 @@ public final class ConfigurationCalls {
 
     private Future<Reply> history(Request request) {
         Fields parameters = request.parameters();
+        int limit = (int) parameters.whole("limit", 1, 1_000, 100);
         return service()
-                .history(
-                        parameters.whole("after", 0, Long.MAX_VALUE, 0), (int) parameters.whole("limit", 1, 1_000, 100))
+                .history(parameters.whole("after", 0, Long.MAX_VALUE, 0), limit)
                 .map(changes -> {
                     JsonArray all = new JsonArray();
                     changes.forEach(change -> all.add(document(change)));
-                    return Reply.ok(new JsonObject().put("changes", all));
+                    return Reply.ok(Pages.byKey(JsonObject.of("changes", all), "changes", "version", limit));
                 });
     }
 

@@ -128,7 +128,7 @@ public final class AllocationCalls {
         Fields parameters = request.parameters();
         Account account = accounts.read(request.principal(), parameters);
         AllocationState state = parameters.choice("status", STATES, AllocationState.NULL_VAL);
-        long last = parameters.whole("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
+        long last = parameters.whole("after", 0, Long.MAX_VALUE, Long.MAX_VALUE);
         int limit = ReadCalls.limit(parameters);
         int firm = firms().firmOf(account.id());
         Iterator<Allocation> newestFirst = firm == 0

@@ -18,6 +18,7 @@ import dev.bourse.gateway.trading.OrderCalls.Prepared;
 import dev.bourse.gateway.trading.ReadCalls;
 import dev.bourse.gateway.users.identity.FirmMembership;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -113,7 +114,7 @@ public final class FirmCalls {
         page.put(
                 "accounts",
                 new JsonArray(found.stream().map(FirmDocuments::summary).toList()));
-        return Reply.ok(found.size() == limit ? page.put("next", found.getLast().id()) : page);
+        return Reply.ok(Pages.byKey(page, "accounts", "account", limit));
     }
 
     private static boolean matches(Account account, String search) {

@@ -27,7 +27,7 @@ public final class CalendarCalls {
     private static final List<DayOverride> ACTIONS =
             List.of(DayOverride.OPEN, DayOverride.CLOSE, DayOverride.EXTEND, DayOverride.HOLIDAY);
     private static final int MAX_REASON_LENGTH = 80;
-    private static final int MAX_MINUTES = 1_440;
+    private static final int MAX_SECONDS = 86_400;
 
     private final ExchangeService exchange;
     private final Clock clock;
@@ -52,9 +52,9 @@ public final class CalendarCalls {
         }
         boolean later = action == DayOverride.EXTEND;
         boolean holiday = action == DayOverride.HOLIDAY;
-        rejectUnless(later, body, "minutes");
+        rejectUnless(later, body, "seconds");
         rejectUnless(holiday, body, "date");
-        long byMicros = later ? TimeUnit.MINUTES.toMicros(body.whole("minutes", 1, MAX_MINUTES)) : 0;
+        long byMicros = later ? TimeUnit.SECONDS.toMicros(body.whole("seconds", 1, MAX_SECONDS)) : 0;
         int date = holiday ? Math.toIntExact(date(body).toEpochDay()) : 0;
         return exchange.reply(
                 exchange.commands().overrideDay(action, date, byMicros, reason), answer -> Reply.ok(calendar()));

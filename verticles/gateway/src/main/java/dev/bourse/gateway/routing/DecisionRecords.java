@@ -98,8 +98,8 @@ final class DecisionRecords {
         return new VenueQuotes(
                 json.getString("venue"),
                 constant(json, "access", VenueQuotes.Access.class),
-                time - json.getLong("age", time),
-                json.getLong("latency", 0L),
+                time - json.getLong("ageMicros", time),
+                json.getLong("latencyMicros", 0L),
                 json.getInteger("feeBps"),
                 buy ? List.of() : levels,
                 buy ? levels : List.of());

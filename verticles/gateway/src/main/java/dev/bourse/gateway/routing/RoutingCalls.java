@@ -20,6 +20,7 @@ import dev.bourse.gateway.routing.venue.VenueQuotes;
 import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.telemetry.Telemetry;
@@ -193,12 +194,14 @@ public final class RoutingCalls {
 
     private Future<Reply> list(Request request) {
         Fields parameters = request.parameters();
+        int limit = (int) parameters.whole("limit", 1, MAX_PAGE, 100);
         return store.list(
                         accounts.read(request.principal(), parameters).id(),
                         parameters.text("status", 4, "all").equals("open"),
                         parameters.whole("after", 0, Long.MAX_VALUE, 0),
-                        (int) parameters.whole("limit", 1, MAX_PAGE, 100))
-                .map(orders -> Reply.ok(JsonObject.of("orders", array(orders, ParentJson::document))));
+                        limit)
+                .map(orders -> JsonObject.of("orders", array(orders, ParentJson::document)))
+                .map(page -> Reply.ok(Pages.byKey(page, "orders", "id", limit)));
     }
 
     private Future<Reply> decisions(Request request) {
@@ -207,7 +210,8 @@ public final class RoutingCalls {
         return find(request, FirmRight.READ)
                 .compose(order -> store.decisions(order.id(), after, limit)
                         .map(found -> array(found, each -> records.document(order.id(), each))))
-                .map(documents -> Reply.ok(JsonObject.of("decisions", documents)));
+                .map(documents ->
+                        Reply.ok(Pages.byKey(JsonObject.of("decisions", documents), "decisions", "number", limit)));
     }
 
     /** Orders of other accounts look like unknown ones. */

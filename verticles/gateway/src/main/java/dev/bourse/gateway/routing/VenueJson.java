@@ -22,7 +22,7 @@ final class VenueJson {
 
     static JsonObject book(String symbol, GlobalBook book, int depth) {
         Function<GlobalBook.Level, JsonObject> level = each ->
-                priced(each.price(), each.quantity()).put("venue", each.venue()).put("age", each.age());
+                priced(each.price(), each.quantity()).put("venue", each.venue()).put("ageMicros", each.age());
         return JsonObject.of("symbol", symbol, "time", book.time())
                 .put("bids", array(book.levels(true, depth), level))
                 .put("asks", array(book.levels(false, depth), level))
@@ -34,7 +34,7 @@ final class VenueJson {
                 JsonObject.of("venue", venue.venue(), "access", Fields.word(venue.access()), "feeBps", venue.feeBps());
         return venue.access() == VenueQuotes.Access.UNAVAILABLE
                 ? json
-                : json.put("age", venue.age(now)).put("latency", venue.latency());
+                : json.put("ageMicros", venue.age(now)).put("latencyMicros", venue.latency());
     }
 
     static JsonObject priced(BigDecimal price, BigDecimal quantity) {

@@ -110,7 +110,7 @@ final class Venues {
         VenueQuotes.Access access =
                 connectors.containsKey(market.venue()) ? VenueQuotes.Access.LIVE : VenueQuotes.Access.PAPER_ONLY;
         // A venue that has answered no ping yet must not look fast.
-        long latency = Math.min(maxAge, book.getLong("latency", maxAge));
+        long latency = Math.min(maxAge, book.getLong("latencyMicros", maxAge));
         return new VenueQuotes(
                 market.venue(),
                 clock.nanos() / 1_000 - time > maxAge ? VenueQuotes.Access.STALE : access,

@@ -105,7 +105,10 @@ public final class EventCalls {
                     .put("forgotten", account.forgotten())
                     .put("sequence", exchange.model().applied());
             return Reply.ok(
-                    end < events.size() ? page.put("next", events.get(end - 1).sequence()) : page);
+                    end < events.size()
+                            ? page.put(
+                                    "next", String.valueOf(events.get(end - 1).sequence()))
+                            : page);
         });
     }
 }

@@ -126,7 +126,7 @@ public final class ReadCalls {
                 .put("executions", found)
                 .put("forgotten", account.forgotten())
                 .put("sequence", exchange.model().applied());
-        return Reply.ok(position < ring.size() ? page.put("next", last) : page);
+        return Reply.ok(position < ring.size() ? page.put("next", String.valueOf(last)) : page);
     }
 
     private Reply positions(Request request) {

@@ -232,7 +232,7 @@ public final class IdentityCalls {
                 .put("accessToken", tokens.accessToken())
                 .put("refreshToken", tokens.refreshToken())
                 .put("tokenType", "Bearer")
-                .put("expiresIn", tokens.expiresInSeconds());
+                .put("expiresInSeconds", tokens.expiresInSeconds());
     }
 
     private static RuntimeException wrongPassword(String field) {

@@ -9,12 +9,12 @@ import dev.bourse.gateway.users.identity.Sessions;
 import dev.bourse.gateway.users.identity.User;
 import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.security.SecureRandom;
 import java.util.List;
@@ -96,13 +96,10 @@ public final class UserCalls {
         String search = parameters.text("search", 64, "").toLowerCase(Locale.ROOT);
         List<User> matching =
                 users.all().stream().filter(user -> matches(user, search)).toList();
-        JsonArray found = new JsonArray();
-        matching.stream()
-                .skip(parameters.whole("offset", 0, 10_000_000, 0))
-                .limit(parameters.whole("limit", 1, 1_000, 100))
-                .forEach(user -> found.add(document(user)));
+        long after = parameters.whole("after", 0, Long.MAX_VALUE, 0);
+        long limit = parameters.whole("limit", 1, 1_000, 100);
         return Future.succeededFuture(
-                Reply.ok(new JsonObject().put("total", matching.size()).put("users", found)));
+                Reply.ok(Pages.byPosition("users", matching.size(), after, limit, at -> document(matching.get(at)))));
     }
 
     private static boolean matches(User user, String search) {

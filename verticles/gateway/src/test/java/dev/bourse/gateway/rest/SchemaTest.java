@@ -68,10 +68,13 @@ class SchemaTest {
         Random random = new Random(11);
         Map<String, JsonObject> schemas = bodies();
         assertThat(schemas).hasSizeGreaterThan(12);
+        // The library does not know the second forms of values.
+        JsonObject declared = contract.document().copy();
+        OpenApiLibrary.visit(declared, object -> object.remove("x-also"));
         int valid = 0;
         int admitted = 0;
         for (Map.Entry<String, JsonObject> entry : schemas.entrySet()) {
-            Schema schema = Schema.of(contract.document(), entry.getValue());
+            Schema schema = Schema.of(declared, entry.getValue());
             Validator validator = validator(entry.getKey());
             for (int i = 0; i < BODIES; i++) {
                 String text = Json.encode(value(entry.getValue(), random, i % 3 == 0 ? 0 : 0.08));

@@ -5,13 +5,13 @@ import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractRouter;
 import dev.bourse.platform.http.Operations;
+import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.Requests;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -65,14 +65,12 @@ public final class MarketDataApi {
     private Future<JsonObject> instruments(Query query) {
         List<InstrumentSnapshot> found =
                 lookup.search(query.request().text("search").orElse(null));
-        JsonArray page = new JsonArray();
-        int offset = query.number("offset", 0);
-        found.stream()
-                .skip(offset)
-                .limit(query.number("limit", 100))
-                .forEach(snapshot -> page.add(MarketDataDocuments.instrument(snapshot)));
-        return Future.succeededFuture(
-                new JsonObject().put("total", found.size()).put("instruments", page));
+        return Future.succeededFuture(Pages.byPosition(
+                "instruments",
+                found.size(),
+                query.whole("after", 0),
+                query.number("limit", 100),
+                at -> MarketDataDocuments.instrument(found.get(at))));
     }
 
     private Future<JsonObject> book(Query query, int depth) {

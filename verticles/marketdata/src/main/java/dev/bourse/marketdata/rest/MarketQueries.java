@@ -13,6 +13,7 @@ import dev.bourse.marketdata.trade.Trade;
 import dev.bourse.marketdata.trade.TradeRing;
 import dev.bourse.platform.bus.TradeCandle;
 import dev.bourse.platform.bus.TradeCandleRequest;
+import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Context;
@@ -118,10 +119,10 @@ public final class MarketQueries {
     }
 
     Future<JsonObject> trades(InstrumentDefinition of, Query query) {
+        int limit = query.number("limit", 100);
+        long after = query.whole("after", -1);
         return queryMarket(market -> {
                     TradeRing ring = market(market, of).trades();
-                    int limit = query.number("limit", 100);
-                    long after = query.whole("after", -1);
                     List<Trade> found = after < 0
                             ? ring.between(query.from(), query.to(), limit)
                             : ring.after(after, query.from(), query.to(), limit);
@@ -134,10 +135,11 @@ public final class MarketQueries {
                 .map(found -> {
                     JsonArray trades = new JsonArray();
                     found.trades.forEach(trade -> trades.add(MarketDataDocuments.trade(of, trade)));
-                    return new JsonObject()
+                    JsonObject page = new JsonObject()
                             .put("symbol", of.symbol())
                             .put("complete", found.complete)
                             .put("trades", trades);
+                    return after < 0 ? page : Pages.byKey(page, "trades", "id", limit);
                 });
     }
 

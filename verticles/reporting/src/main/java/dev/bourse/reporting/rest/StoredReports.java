@@ -152,7 +152,7 @@ public final class StoredReports {
      * @param limit the maximum number of rows if the request has none
      */
     private Future<Filter> filter(ApiRequest request, OptionalInt account, long start, int limit) {
-        Optional<Filter.Key> before = request.text("before").map(Filter.Key::parse);
+        Optional<Filter.Key> before = request.text("after").map(Filter.Key::parse);
         Future<OptionalInt> instrument = request.text("symbol")
                 .map(symbol -> reports.instrument(symbol).map(OptionalInt::of))
                 .orElse(Future.succeededFuture(OptionalInt.empty()));

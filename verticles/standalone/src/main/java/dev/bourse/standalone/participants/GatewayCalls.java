@@ -69,7 +69,7 @@ final class GatewayCalls {
 
     /** Returns a message that logs in over a WebSocket. */
     JsonObject login(Credentials caller) {
-        String timestamp = String.valueOf(clock.millis());
+        String timestamp = String.valueOf(clock.micros());
         String nonce = nonce();
         return new JsonObject()
                 .put("type", "login")
@@ -85,7 +85,7 @@ final class GatewayCalls {
     }
 
     private Future<JsonObject> callOnce(Credentials caller, String method, String path, String body) {
-        String timestamp = String.valueOf(clock.millis());
+        String timestamp = String.valueOf(clock.micros());
         String nonce = nonce();
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         RequestOptions options = new RequestOptions()

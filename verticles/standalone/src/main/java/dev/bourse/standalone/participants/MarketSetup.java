@@ -97,7 +97,7 @@ final class MarketSetup {
                 : calls.call(
                         operator,
                         "PUT",
-                        "/v1/verification/" + account.getInteger("account"),
+                        "/v1/verifications/" + account.getInteger("account"),
                         new JsonObject().put("decision", "verified"));
     }
 
@@ -108,7 +108,7 @@ final class MarketSetup {
                 : calls.call(
                         operator,
                         "POST",
-                        "/v1/deposit",
+                        "/v1/deposits",
                         new JsonObject()
                                 .put("account", account)
                                 .put("asset", asset)

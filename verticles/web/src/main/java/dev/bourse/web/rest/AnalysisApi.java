@@ -37,7 +37,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -143,16 +142,11 @@ public final class AnalysisApi {
 
     private Future<JsonObject> instruments(ApiRequest request) {
         String search = request.text("search").orElse("");
-        int offset = request.number("offset", 0);
-        int limit = request.number("limit", 100);
         SortedRows sortedRows = sortedRowsCache.acquire(new RowQuery(search, Sort.SYMBOL, false), 0);
         try {
             InstrumentTable instruments = market.instruments();
-            List<Instrument> page = new ArrayList<>();
-            for (int place = offset; place < Math.min(sortedRows.count(), (long) offset + limit); place++) {
-                page.add(instruments.instrument(sortedRows.slot(place)));
-            }
-            return Future.succeededFuture(InstrumentDocument.page(sortedRows.count(), page));
+            return Future.succeededFuture(InstrumentDocument.page(
+                    request, sortedRows.count(), at -> instruments.instrument(sortedRows.slot(at))));
         } finally {
             sortedRowsCache.release(sortedRows);
         }

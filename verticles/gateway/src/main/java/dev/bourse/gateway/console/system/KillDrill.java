@@ -62,7 +62,7 @@ public record KillDrill(
                 goal,
                 new KillOutcome(
                         goal == null ? KillOutcome.RECOVERING : state(time - goal.time(), streams, increases),
-                        restarted && outcome.restartMillis() == 0 ? waited / 1_000 : outcome.restartMillis(),
+                        restarted && outcome.restartMicros() == 0 ? waited : outcome.restartMicros(),
                         streams,
                         increases,
                         SystemMap.analysis(reports).failovers().stream()

@@ -7,12 +7,12 @@ import java.util.List;
  * What happened after a process was killed.
  *
  * @param state {@code recovering}, and then {@code nothing-lost}, {@code lost} or {@code not-recovered}
- * @param restartMillis time until the process was seen ready again, 0 if it was not
+ * @param restartMicros time until the process was seen ready again, 0 if it was not
  * @param increases the counters of losses and drops that have grown since the kill
  */
 public record KillOutcome(
         String state,
-        long restartMillis,
+        long restartMicros,
         List<StreamCount> streams,
         List<Increase> increases,
         List<ProcessReport.LastFailover> failovers) {

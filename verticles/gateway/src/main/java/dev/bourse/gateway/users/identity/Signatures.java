@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  */
 public final class Signatures {
     private static final Pattern NONCE = Pattern.compile("[A-Za-z0-9_-]{8,64}");
-    private static final Pattern DIGITS = Pattern.compile("\\d{1,15}");
+    private static final Pattern DIGITS = Pattern.compile("\\d{1,18}");
 
     private final Users users;
     private final Secret secret;
@@ -33,7 +33,7 @@ public final class Signatures {
      * The signature of a request, and what it needs.
      *
      * @param key the id of the API key
-     * @param timestamp milliseconds since 1970 UTC, as text
+     * @param timestamp microseconds since 1970 UTC, as text
      * @param nonce never used before with that key
      * @param signature covers the whole request
      */
@@ -72,23 +72,24 @@ public final class Signatures {
      */
     public Principal principal(Signed signed, String method, String target, byte[] body, Address from, long nowMillis) {
         if (!DIGITS.matcher(signed.timestamp()).matches()) {
-            throw invalid("Bourse-Timestamp", "Bourse-Timestamp must be milliseconds since 1970 UTC");
+            throw invalid("Bourse-Timestamp", "Bourse-Timestamp must be microseconds since 1970 UTC");
         }
         if (!NONCE.matcher(signed.nonce()).matches()) {
             throw invalid("Bourse-Nonce", "Bourse-Nonce must have 8 to 64 letters, digits, - and _");
         }
-        long age = nowMillis - Long.parseLong(signed.timestamp());
+        long signedMillis = Long.parseLong(signed.timestamp()) / 1_000;
+        long age = nowMillis - signedMillis;
         if (Math.abs(age) > windowMillis) {
             throw invalid(
                     "Bourse-Timestamp",
                     "Bourse-Timestamp is " + age + " ms before the server's time, allowed are " + windowMillis
-                            + " ms before or after it");
+                            + " ms before or after it. Its unit is microseconds");
         }
         // An unknown key takes as long as a known one, so that the time does not show which keys exist.
         String text = text(method, target, signed.timestamp(), signed.nonce(), body);
         boolean right = secretOf(signed.key()).verifies(text, signed.signature());
         Principal principal = owner(signed.key(), right, "signature", from, nowMillis);
-        rejectReplay(signed, nowMillis);
+        rejectReplay(signed, signedMillis, nowMillis);
         return principal;
     }
 
@@ -132,8 +133,7 @@ public final class Signatures {
         return nonces.size();
     }
 
-    private void rejectReplay(Signed signed, long nowMillis) {
-        long timestamp = Long.parseLong(signed.timestamp());
+    private void rejectReplay(Signed signed, long signedMillis, long nowMillis) {
         ByteBuffer signature = ByteBuffer.wrap(Base64.getUrlDecoder().decode(signed.signature()));
         long high = signature.getLong();
         long low = signature.getLong();
@@ -141,7 +141,7 @@ public final class Signatures {
             throw invalid("Bourse-Nonce", "Bourse-Nonce was used before with this key");
         }
         switch (nonces.add(signed.key(), signed.nonce(), nowMillis)) {
-            case NEW -> seen.add(high, low, timestamp + windowMillis);
+            case NEW -> seen.add(high, low, signedMillis + windowMillis);
             case REPLAYED -> throw invalid("Bourse-Nonce", "Bourse-Nonce was used before with this key");
             case NO_ROOM ->
                 throw Problem.of(ErrorCode.TOO_MANY_REQUESTS, "Too many signed requests, send fewer")

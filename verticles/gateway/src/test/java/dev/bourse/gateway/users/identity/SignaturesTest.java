@@ -128,7 +128,7 @@ class SignaturesTest {
         assertThat(fieldOfError(right, "POST", "/v1/order", other, NOW)).isEqualTo(wrong);
         Signed otherNonce = new Signed("k1", right.timestamp(), "nonce-02", right.signature());
         assertThat(fieldOfError(otherNonce, "POST", "/v1/order", BODY, NOW)).isEqualTo(wrong);
-        Signed otherTime = new Signed("k1", String.valueOf(NOW + 1), "nonce-01", right.signature());
+        Signed otherTime = new Signed("k1", String.valueOf(NOW * 1_000 + 1), "nonce-01", right.signature());
         assertThat(fieldOfError(otherTime, "POST", "/v1/order", BODY, NOW)).isEqualTo(wrong);
         Signed otherKey = new Signed("k2", right.timestamp(), "nonce-01", right.signature());
         assertThat(fieldOfError(otherKey, "POST", "/v1/order", BODY, NOW)).isEqualTo(wrong);
@@ -167,11 +167,11 @@ class SignaturesTest {
         return String.valueOf(error.field());
     }
 
-    private Signed signed(String nonce, long timestamp) {
-        String text = Signatures.text("POST", "/v1/order", String.valueOf(timestamp), nonce, BODY);
+    private Signed signed(String nonce, long millis) {
+        String text = Signatures.text("POST", "/v1/order", String.valueOf(millis * 1_000), nonce, BODY);
         return new Signed(
                 "k1",
-                String.valueOf(timestamp),
+                String.valueOf(millis * 1_000),
                 nonce,
                 signatures.secretOf("k1").sign(text));
     }
