@@ -3,7 +3,6 @@ package dev.bourse.data;
 import dev.bourse.data.batch.BatcherCounters;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
-import java.util.Map;
 
 /** Metrics of the partition batchers. */
 final class BatcherMetrics implements BatcherCounters {
@@ -22,22 +21,6 @@ final class BatcherMetrics implements BatcherCounters {
                 "data.conflated", "Ticks merged with a waiting tick because their partition had no room");
         blocked = telemetry.counter("data.blocked", "Times that a feed had to wait because a partition had no room");
         undrained = telemetry.counter("data.undrained", "Partitions released before all of their batches were sent");
-    }
-
-    void gauges(Telemetry telemetry, Map<Integer, PartitionPipeline> pipelines) {
-        telemetry.gauge("data.partitions", "Partitions owned by this process", pipelines::size);
-        telemetry.gauge(
-                "data.log.entries",
-                "Batches in the tick logs of the owned partitions",
-                () -> pipelines.values().stream()
-                        .mapToLong(PartitionPipeline::logEntries)
-                        .sum());
-        telemetry.gauge(
-                "data.log.bytes",
-                "Bytes in the tick logs of the owned partitions",
-                () -> pipelines.values().stream()
-                        .mapToLong(PartitionPipeline::logBytes)
-                        .sum());
     }
 
     void undrained() {

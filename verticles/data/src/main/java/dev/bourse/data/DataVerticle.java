@@ -8,6 +8,7 @@ import dev.bourse.data.resume.PartitionRecovery;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.ownership.PartitionOwner;
 import dev.bourse.platform.telemetry.Health;
+import dev.bourse.platform.telemetry.Telemetry;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.Message;
@@ -76,9 +77,25 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
         node.vertx().setPeriodic(HEARTBEAT_MILLIS, beat -> heartbeat());
         node.vertx().eventBus().consumer(reportAddress(node), this::answerReport);
         node.telemetry().health().ready("data", this::ready);
-        counters.gauges(node.telemetry(), pipelines);
+        measure(node.telemetry());
 
         return started.compose(all -> node.ownership().register(DataGroup.NAME, this));
+    }
+
+    private void measure(Telemetry telemetry) {
+        telemetry.gauge("data.partitions", "Partitions owned by this process", pipelines::size);
+        telemetry.gauge(
+                "data.log.entries",
+                "Batches in the tick logs of the owned partitions",
+                () -> pipelines.values().stream()
+                        .mapToLong(PartitionPipeline::logEntries)
+                        .sum());
+        telemetry.gauge(
+                "data.log.bytes",
+                "Bytes in the tick logs of the owned partitions",
+                () -> pipelines.values().stream()
+                        .mapToLong(PartitionPipeline::logBytes)
+                        .sum());
     }
 
     @Override

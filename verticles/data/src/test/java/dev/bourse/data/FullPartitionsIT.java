@@ -161,6 +161,8 @@ final class FullPartitionsIT {
                 node.hazelcast(),
                 node.ownership(),
                 node.logs(),
+                node.news(),
+                node.chat(),
                 new BrokenRegistry(node.instruments(), broken),
                 node.telemetry(),
                 node.clock());

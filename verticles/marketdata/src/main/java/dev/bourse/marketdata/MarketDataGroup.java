@@ -74,12 +74,11 @@ public final class MarketDataGroup extends ServiceGroup {
     protected Future<?> start(Node node, Settings settings, Vertx vertx) {
         MarketDataOptions options = MarketDataOptions.from(settings, multicastByDefault);
         return vertx.executeBlocking(() -> open(node, settings, options))
-                .compose(market -> listen(
-                        vertx, node.clock(), options.address(), options.access().sessions(), sessions -> {
-                            MarketDataServer server = new MarketDataServer(vertx, node, options, market, sessions);
-                            settings.follow(MarketDataOptions::requests, server::changeRequests);
-                            return server.start();
-                        }));
+                .compose(market -> listen(vertx, node.clock(), options.address(), options.sessions(), sessions -> {
+                    MarketDataServer server = new MarketDataServer(vertx, node, options, market, sessions);
+                    settings.follow(MarketDataOptions::requests, server::changeRequests);
+                    return server.start();
+                }));
     }
 
     @Override
@@ -89,13 +88,12 @@ public final class MarketDataGroup extends ServiceGroup {
 
     private MarketDataServer.Market open(Node node, Settings settings, MarketDataOptions options) {
         FollowedOutputs.Source outputs = source.open(settings, options);
-        MarketDataOptions.History history = options.history();
         ModelSnapshots snapshots = new ModelSnapshots(
-                NAME, MarketModel.LAYOUT, options.journal().isPresent() ? SnapshotOptions.none() : history.snapshots());
+                NAME, MarketModel.LAYOUT, options.journal().isPresent() ? SnapshotOptions.none() : options.snapshots());
         OneToOneConcurrentArrayQueue<TradeBatch> trades = new OneToOneConcurrentArrayQueue<>(TRADE_BATCHES);
         LatestSnapshots latest = new LatestSnapshots(options.maxInstruments(), BookSnapshot.MAX_DEPTH, trades::offer);
         MarketLimits limits =
-                MarketLimits.DEFAULTS.withCalendar(history.calendar()).withLevels(history.levels());
+                MarketLimits.DEFAULTS.withCalendar(options.calendar()).withLevels(options.pastLevels());
         MarketReader.Sender sender;
         Supplier<MarketModel> markets;
         if (options.multicast().isPresent()) {

@@ -21,30 +21,32 @@ import java.util.Optional;
  *
  * @param address {@code marketdata.host}, {@code marketdata.port}: address of REST and WebSocket
  * @param journal {@code marketdata.journal}: recorded journal to publish, in place of a running exchange
- * @param history options of the stored data
+ * @param calendar {@code calendar}: trading calendar of daily, weekly and monthly candles
+ * @param snapshots {@code marketdata.snapshot-folder}, {@code -interval}, {@code -outputs}: snapshots of the market
+ * @param pastLevels {@code marketdata.past-levels}: levels on each side of a past book
  * @param maxInstruments {@code marketdata.max-instruments}: instruments to publish, further ones are left out
  * @param clients limits for clients
- * @param access what identifies clients and their rights
+ * @param proxies {@code http.trusted-proxies}: proxies whose {@code X-Forwarded-For} header counts
+ * @param depthKeys {@code marketdata.depth-keys}: SHA-256 in hexadecimal of each key that allows more than 5 levels of
+ *     a book
+ * @param openDepth {@code marketdata.open-depth}: whether everybody may read all levels
+ * @param sessions {@code sessions.gateway}, {@code -key}: gateway whose access tokens allow more levels of a book
  * @param multicast the multicast of events, empty without {@code marketdata.multicast}
  */
 public record MarketDataOptions(
         HostPort address,
         Optional<Path> journal,
-        History history,
+        TradingCalendar calendar,
+        SnapshotOptions snapshots,
+        int pastLevels,
         int maxInstruments,
         ClientLimits clients,
-        Access access,
+        TrustedProxies proxies,
+        List<String> depthKeys,
+        boolean openDepth,
+        SessionSource.Options sessions,
         Optional<MulticastOptions> multicast) {
     private static final String SHA_256 = "[0-9a-fA-F]{64}";
-
-    /**
-     * The options of the stored data.
-     *
-     * @param calendar {@code calendar}: trading calendar of daily, weekly and monthly candles
-     * @param snapshots {@code marketdata.snapshot-folder}, {@code -interval}, {@code -outputs}: snapshots of the market
-     * @param levels {@code marketdata.past-levels}: levels on each side of a past book
-     */
-    public record History(TradingCalendar calendar, SnapshotOptions snapshots, int levels) {}
 
     /**
      * The limits for clients.
@@ -59,20 +61,8 @@ public record MarketDataOptions(
     public record ClientLimits(
             Duration interval, SocketServer.Limits sockets, int subscriptions, int messages, int requests) {}
 
-    /**
-     * What identifies clients and their rights.
-     *
-     * @param proxies {@code http.trusted-proxies}: proxies whose {@code X-Forwarded-For} header counts
-     * @param depthKeys {@code marketdata.depth-keys}: SHA-256 in hexadecimal of each key that allows more than 5 levels
-     *     of a book
-     * @param openDepth {@code marketdata.open-depth}: whether everybody may read all levels
-     * @param sessions {@code sessions.gateway}, {@code -key}: gateway whose access tokens allow more levels of a book
-     */
-    public record Access(
-            TrustedProxies proxies, List<String> depthKeys, boolean openDepth, SessionSource.Options sessions) {
-        public Access {
-            depthKeys = List.copyOf(depthKeys);
-        }
+    public MarketDataOptions {
+        depthKeys = List.copyOf(depthKeys);
     }
 
     /**
@@ -81,27 +71,21 @@ public record MarketDataOptions(
      * @param multicastByDefault value of {@code marketdata.multicast} if it is not set
      */
     static MarketDataOptions from(Settings settings, boolean multicastByDefault) {
+        Path folder = settings.path("marketdata.folder", Path.of("data", "marketdata"));
+        Path snapshots = settings.path("marketdata.snapshot-folder", folder.resolve("snapshots"));
         return new MarketDataOptions(
                 settings.listener("marketdata.host", "marketdata.port", 8_091),
                 settings.readableFile("marketdata.journal"),
-                history(settings),
-                settings.integer("marketdata.max-instruments", 10_000, 1, 1_000_000),
-                clients(settings),
-                new Access(
-                        TrustedProxies.from(settings),
-                        depthKeys(settings),
-                        settings.flag("marketdata.open-depth", false),
-                        SessionSource.Options.from(settings)),
-                multicast(settings, multicastByDefault));
-    }
-
-    private static History history(Settings settings) {
-        Path folder = settings.path("marketdata.folder", Path.of("data", "marketdata"));
-        Path snapshots = settings.path("marketdata.snapshot-folder", folder.resolve("snapshots"));
-        return new History(
                 CalendarOptions.from(settings).calendar(),
                 SnapshotOptions.from(settings, "marketdata", snapshots),
-                settings.integer("marketdata.past-levels", MarketLimits.DEFAULTS.levels(), 1, BookSnapshot.MAX_DEPTH));
+                settings.integer("marketdata.past-levels", MarketLimits.DEFAULTS.levels(), 1, BookSnapshot.MAX_DEPTH),
+                settings.integer("marketdata.max-instruments", 10_000, 1, 1_000_000),
+                clients(settings),
+                TrustedProxies.from(settings),
+                depthKeys(settings),
+                settings.flag("marketdata.open-depth", false),
+                SessionSource.Options.from(settings),
+                multicast(settings, multicastByDefault));
     }
 
     private static ClientLimits clients(Settings settings) {

@@ -67,11 +67,7 @@ final class MarketDataServer {
         history = new MarketQueries(market.reader(), node.vertx().eventBus(), vertx);
         lookup = new InstrumentLookup(market.latest());
         entitlements = new Entitlements(
-                options.access().depthKeys(),
-                sessionReader,
-                clock,
-                BookSnapshot.MAX_DEPTH,
-                options.access().openDepth());
+                options.depthKeys(), sessionReader, clock, BookSnapshot.MAX_DEPTH, options.openDepth());
         MarketDataOptions.ClientLimits clients = options.clients();
         sessions = new ClientSessions(clock.nanos());
         rateLimits = new TokenBuckets<>(clients.requests(), 2.0 * clients.requests(), MAX_ADDRESSES);
@@ -112,13 +108,13 @@ final class MarketDataServer {
     }
 
     private void admit(RoutingContext context) {
-        rateLimits.admit(options.access().proxies().client(context.request()), clock.nanos());
+        rateLimits.admit(options.proxies().client(context.request()), clock.nanos());
         context.next();
     }
 
     /** Charges before the answer is built, so that parallel requests cannot all pass. */
     private void chargeForSize(RoutingContext context) {
-        Address client = options.access().proxies().client(context.request());
+        Address client = options.proxies().client(context.request());
         rateLimits.charge(client, MarketDataApi.extraRequests(context), clock.nanos());
         context.next();
     }

@@ -144,6 +144,8 @@ class StateGroupIT {
                 node.hazelcast(),
                 instruments,
                 node.logs(),
+                node.news(),
+                node.chat(),
                 instruments,
                 new PrometheusTelemetry(),
                 node.clock());

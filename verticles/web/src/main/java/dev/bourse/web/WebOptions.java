@@ -22,9 +22,12 @@ import java.util.Optional;
  * @param upstreams {@code web.gateway}, {@code web.marketdata}, {@code web.reporting}, {@code web.history}: addresses
  *     of the groups to which API calls are forwarded, such as {@code http://127.0.0.1:8090}
  * @param proxies {@code http.trusted-proxies}: proxies whose {@code X-Forwarded-For} header counts
- * @param sockets {@code web.max-sockets}, {@code web.max-connections-of-address}, {@code web.max-messages},
- *     {@code web.max-charts}: limits for browsers
- * @param intervals shortest times between two updates
+ * @param sockets {@code web.max-sockets}, {@code web.max-connections-of-address}, {@code web.max-messages}: limits for
+ *     browsers
+ * @param maxCharts {@code web.max-charts}: different charts of all browsers
+ * @param frameInterval {@code web.frame-interval}: shortest time between two frames
+ * @param sortInterval {@code web.order-interval}: shortest time between two sorts of rows by a changing value
+ * @param chartInterval {@code web.chart-interval}: shortest time between two queries for one chart
  * @param clientTimeout {@code web.silence}: time after which a browser that does not acknowledge a frame is
  *     disconnected
  * @param queries {@code web.query-timeout}, {@code web.max-queries}: limits of queries to owners of states and signals
@@ -35,18 +38,12 @@ public record WebOptions(
         Map<Upstream, Origin> upstreams,
         TrustedProxies proxies,
         Bridge.Limits sockets,
-        Intervals intervals,
+        int maxCharts,
+        Duration frameInterval,
+        Duration sortInterval,
+        Duration chartInterval,
         Duration clientTimeout,
         OwnerQueries.Limits queries) {
-
-    /**
-     * The shortest times between two updates.
-     *
-     * @param frame {@code web.frame-interval}: between two frames
-     * @param order {@code web.order-interval}: between two sorts of rows by a changing value
-     * @param chart {@code web.chart-interval}: between two queries for one chart
-     */
-    public record Intervals(Duration frame, Duration order, Duration chart) {}
 
     public WebOptions {
         allowedHosts = List.copyOf(allowedHosts);
@@ -63,12 +60,11 @@ public record WebOptions(
                 new Bridge.Limits(
                         settings.integer("web.max-sockets", 5_000, 1, 100_000),
                         settings.integer("web.max-connections-of-address", 1_000, 1, 1_000_000),
-                        settings.integer("web.max-messages", 50, 10, 10_000),
-                        settings.integer("web.max-charts", 1_000, 1, 100_000)),
-                new Intervals(
-                        millis(settings, "web.frame-interval", 100, 20, 5_000),
-                        millis(settings, "web.order-interval", 1_000, 100, 60_000),
-                        millis(settings, "web.chart-interval", 1_000, 100, 60_000)),
+                        settings.integer("web.max-messages", 50, 10, 10_000)),
+                settings.integer("web.max-charts", 1_000, 1, 100_000),
+                millis(settings, "web.frame-interval", 100, 20, 5_000),
+                millis(settings, "web.order-interval", 1_000, 100, 60_000),
+                millis(settings, "web.chart-interval", 1_000, 100, 60_000),
                 millis(settings, "web.silence", 30_000, 1_000, 600_000),
                 new OwnerQueries.Limits(
                         millis(settings, "web.query-timeout", 2_000, 100, 60_000),

@@ -93,13 +93,10 @@ public final class WebServer extends VerticleBase {
         this.chatOptions = chatOptions;
         this.onInstrumentsAdded = onInstrumentsAdded;
         this.sortedRowsCache =
-                new SortedRowsCache(market, options.intervals().order().toMillis());
-        this.charts = new Charts(
-                market,
-                options.intervals().chart().toMillis(),
-                options.sockets().charts());
+                new SortedRowsCache(market, options.sortInterval().toMillis());
+        this.charts = new Charts(market, options.chartInterval().toMillis(), options.maxCharts());
         BrowserClients.Timing timing = new BrowserClients.Timing(
-                options.intervals().frame().toMillis(),
+                options.frameInterval().toMillis(),
                 HEARTBEAT_MILLIS,
                 options.clientTimeout().toMillis(),
                 STALE_MILLIS);
@@ -113,7 +110,7 @@ public final class WebServer extends VerticleBase {
                         options.sockets().sockets(),
                         options.sockets().messages(),
                         options.clientTimeout(),
-                        options.intervals().frame()),
+                        options.frameInterval()),
                 node.clock(),
                 node.telemetry());
     }
@@ -135,8 +132,7 @@ public final class WebServer extends VerticleBase {
         AnalysisApi rest =
                 new AnalysisApi(market, signals, sortedRowsCache, owners, history, news, upstreams::simulation);
         Bridge bridge = new Bridge(clients, options.sockets(), node.clock(), node.telemetry());
-        vertx.setPeriodic(
-                Math.max(1, options.intervals().frame().toMillis() / BrowserClients.TURNS), timer -> update());
+        vertx.setPeriodic(Math.max(1, options.frameInterval().toMillis() / BrowserClients.TURNS), timer -> update());
         vertx.setPeriodic(
                 CHART_CHECK_MILLIS,
                 timer -> charts.due(node.clock().millis()).forEach(request -> refresh(request, owners, history)));

@@ -23,6 +23,7 @@ import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.ownership.Ownership;
 import dev.bourse.platform.cluster.ownership.PartitionOwner;
 import dev.bourse.platform.cluster.registry.InstrumentRegistry;
+import dev.bourse.platform.cluster.registry.SharedTexts;
 import dev.bourse.platform.cluster.replay.Logs;
 import dev.bourse.platform.http.ExplanationDocument;
 import dev.bourse.platform.partition.Partitions;
@@ -115,7 +116,17 @@ public final class FakeCluster implements InstrumentRegistry, Telemetry {
 
     Node node() {
         HazelcastInstance none = absent(HazelcastInstance.class);
-        return new Node("test", vertx, none, new NoGroups(PARTITIONS), Logs.none(), this, this, Clock.SYSTEM);
+        return new Node(
+                "test",
+                vertx,
+                none,
+                new NoGroups(PARTITIONS),
+                Logs.none(),
+                SharedTexts.NONE,
+                SharedTexts.NONE,
+                this,
+                this,
+                Clock.SYSTEM);
     }
 
     /** The web group registers for no partitions. */

@@ -17,6 +17,7 @@ import dev.bourse.platform.cluster.member.QuorumCheck;
 import dev.bourse.platform.cluster.member.VertxCluster;
 import dev.bourse.platform.cluster.ownership.HazelcastOwnership;
 import dev.bourse.platform.cluster.registry.HazelcastInstruments;
+import dev.bourse.platform.cluster.registry.HazelcastTexts;
 import dev.bourse.platform.cluster.replay.LogOptions;
 import dev.bourse.platform.cluster.replay.Logs;
 import dev.bourse.platform.config.StartFailure;
@@ -232,6 +233,8 @@ public final class Membership {
                 hazelcast,
                 ownership,
                 Logs.of(vertx, hazelcast, options.logs()),
+                new HazelcastTexts(vertx, hazelcast.getMap("bourse.news")),
+                new HazelcastTexts(vertx, hazelcast.getMap("bourse.chat")),
                 instruments,
                 telemetry,
                 Clock.SYSTEM);

@@ -3,6 +3,7 @@ package dev.bourse.platform.cluster;
 import com.hazelcast.core.HazelcastInstance;
 import dev.bourse.platform.cluster.ownership.Ownership;
 import dev.bourse.platform.cluster.registry.InstrumentRegistry;
+import dev.bourse.platform.cluster.registry.SharedTexts;
 import dev.bourse.platform.cluster.replay.Logs;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.platform.telemetry.Telemetry;
@@ -17,6 +18,8 @@ import io.vertx.core.Vertx;
  * @param hazelcast the Hazelcast member
  * @param ownership the owners of partitions
  * @param logs the replay logs and checkpoints
+ * @param news the news items
+ * @param chat the users and rooms of the chat
  * @param instruments the instruments of the cluster
  * @param telemetry metrics and health
  * @param clock the time of day
@@ -27,6 +30,8 @@ public record Node(
         HazelcastInstance hazelcast,
         Ownership ownership,
         Logs logs,
+        SharedTexts news,
+        SharedTexts chat,
         InstrumentRegistry instruments,
         Telemetry telemetry,
         Clock clock) {

@@ -10,6 +10,7 @@ import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.ownership.Ownership;
 import dev.bourse.platform.cluster.ownership.PartitionOwner;
 import dev.bourse.platform.cluster.registry.InstrumentRegistry;
+import dev.bourse.platform.cluster.registry.SharedTexts;
 import dev.bourse.platform.cluster.replay.Logs;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
@@ -40,6 +41,8 @@ final class LocalNode {
                 none,
                 new AllPartitions(divided),
                 Logs.none(),
+                SharedTexts.NONE,
+                SharedTexts.NONE,
                 new FixedInstruments(universe(instruments)),
                 telemetry,
                 Clock.SYSTEM);

@@ -8,6 +8,7 @@ import dev.bourse.data.venue.Listing;
 import dev.bourse.data.venue.QuoteSequence;
 import dev.bourse.data.venue.TradeSequence;
 import dev.bourse.data.venue.Venue;
+import dev.bourse.data.venue.VenueBook;
 import dev.bourse.data.venue.VenueEvent;
 import dev.bourse.data.venue.VenueMarket;
 import dev.bourse.market.instrument.Instrument;
@@ -23,10 +24,15 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -119,8 +125,7 @@ final class VenueSession implements VenueConnection.Listener {
         queries = vertx.eventBus()
                 .consumer(
                         Stage.venueBook(instrument.id()),
-                        query -> query.reply(
-                                VenueBookJson.of(feed.venue(), market, connection.latency(), query.body())));
+                        query -> query.reply(bookDocument(feed.venue(), market, connection.latency(), query.body())));
         vertx.runOnContext(acquired -> proceed());
     }
 
@@ -282,5 +287,33 @@ final class VenueSession implements VenueConnection.Listener {
             running = false;
             proceed();
         }
+    }
+
+    /** The answer to a query for the book of a market: one book, or none while it is invalid. */
+    private static JsonArray bookDocument(Venue venue, VenueMarket market, OptionalLong latency, int depth) {
+        VenueBook book = market.book();
+        if (!book.isValid()) {
+            return JsonArray.of();
+        }
+        JsonObject document = JsonObject.of("venue", venue.profile().name());
+        if (book.time() > 0) {
+            document.put("time", book.time() * 1_000);
+        }
+        latency.ifPresent(micros -> document.put("latencyMicros", micros));
+        List<VenueEvent.Level> bids = book.bids(depth);
+        List<VenueEvent.Level> asks = book.asks(depth);
+        UnaryOperator<VenueEvent.Level> aligned =
+                market.aligning(Stream.concat(bids.stream(), asks.stream()).toList());
+        return JsonArray.of(document.put("bids", levels(bids.stream().map(aligned)))
+                .put("asks", levels(asks.stream().map(aligned))));
+    }
+
+    private static JsonArray levels(Stream<VenueEvent.Level> levels) {
+        return new JsonArray(levels.map(level -> JsonObject.of(
+                        "price",
+                        level.price().toPlainString(),
+                        "quantity",
+                        level.size().toPlainString()))
+                .toList());
     }
 }

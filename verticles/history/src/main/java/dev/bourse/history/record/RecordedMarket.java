@@ -30,7 +30,7 @@ import org.agrona.collections.Int2ObjectHashMap;
  * it changes the best price of a side or the quantity there. Used by one thread.
  */
 public final class RecordedMarket implements ExchangeModel, OutputListener {
-    /** The version of the format of {@link #save}. Increase it with each change of the format. */
+    /** The version of the format of {@link #transfer}. Increase it with each change of the format. */
     public static final int LAYOUT = 1;
 
     private final RowBuilder trades = new RowBuilder();

@@ -12,11 +12,16 @@ import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TransferChangedDecoder;
+import dev.bourse.exchange.state.ExchangeAccount;
+import dev.bourse.exchange.state.ExchangeInstrument;
 import dev.bourse.exchange.state.ExchangeModel;
+import dev.bourse.exchange.state.ExchangeOrder;
 import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.exchange.state.OutputListener;
 import dev.bourse.market.snapshot.Snapshot;
+import dev.bourse.market.snapshot.SnapshotException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -25,26 +30,27 @@ import java.util.Map;
 import java.util.Optional;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A replica of the exchange's accounts and instruments, built from its outputs, for queries over all accounts. Outputs
  * must arrive in the order of their numbers. Used by one thread.
  */
 public final class Replica implements ExchangeModel, OutputListener {
-    /** The version of the format of {@link #save}. Increase it with every change of the format. */
+    /** The version of the format of {@link #transfer}. Increase it with every change of the format. */
     public static final int LAYOUT = 1;
 
     /** The exchange's own account, which receives the fees. */
     private static final int EXCHANGE = 0;
 
     private final OutputDecoder decoder = new OutputDecoder(this);
-    final Map<Integer, ReplicaAsset> assets = new LinkedHashMap<>();
-    final Map<Integer, ReplicaInstrument> instruments = new LinkedHashMap<>();
-    final Int2ObjectHashMap<AccountPosition> accounts = new Int2ObjectHashMap<>();
-    final OpenOrderTracker orders = new OpenOrderTracker(this::account);
-    long number;
-    long time;
-    long since;
+    private final Map<Integer, ReplicaAsset> assets = new LinkedHashMap<>();
+    private final Map<Integer, ReplicaInstrument> instruments = new LinkedHashMap<>();
+    private final Int2ObjectHashMap<AccountPosition> accounts = new Int2ObjectHashMap<>();
+    private final OpenOrderTracker orders = new OpenOrderTracker(this::account);
+    private long number;
+    private long time;
+    private long since;
 
     @Override
     public long number() {
@@ -81,7 +87,10 @@ public final class Replica implements ExchangeModel, OutputListener {
 
     @Override
     public void seed(ExchangeState exchangeState) {
-        new ReplicaSeed(this).seed(exchangeState);
+        number = exchangeState.number();
+        time = exchangeState.time();
+        since = exchangeState.number();
+        exchangeState.visit(new Seed());
     }
 
     /** The time of the last output, microseconds since 1970. */
@@ -260,5 +269,47 @@ public final class Replica implements ExchangeModel, OutputListener {
             throw new IllegalStateException("output " + number + " names " + what + " " + id + ", which is unknown");
         }
         return found;
+    }
+
+    /** Fills a replica with the current state of the exchange. */
+    private final class Seed implements ExchangeStateVisitor {
+        @Override
+        public void asset(int id, String symbol, int decimals) {
+            assets.put(id, new ReplicaAsset(id, symbol, decimals));
+        }
+
+        @Override
+        public void instrument(ExchangeInstrument of) {
+            ReplicaInstrument instrument = new ReplicaInstrument(
+                    of.id(), of.symbol(), known(of.base()), known(of.quote()), of.lotBaseUnits(), of.tickQuoteUnits());
+            instrument.reference(of.marketPrice());
+            instruments.put(of.id(), instrument);
+        }
+
+        /** Adds every account that ever had a balance, even if it is empty now. */
+        @Override
+        public void account(ExchangeAccount of) {
+            if (of.hadBalance()) {
+                Replica.this.account(of.id());
+            }
+        }
+
+        @Override
+        public void balance(int account, int asset, long available, long held) {
+            Replica.this.account(account).set(asset, available + held);
+        }
+
+        @Override
+        public void order(ExchangeOrder of) {
+            orders.seed(of);
+        }
+
+        private ReplicaAsset known(int id) {
+            @Nullable ReplicaAsset found = assets.get(id);
+            if (found == null) {
+                throw new SnapshotException("the snapshot names asset " + id + ", which it does not have");
+            }
+            return found;
+        }
     }
 }

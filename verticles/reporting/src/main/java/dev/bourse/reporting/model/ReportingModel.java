@@ -1,5 +1,6 @@
 package dev.bourse.reporting.model;
 
+import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.protocol.AllocatedDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
@@ -44,9 +45,12 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
     private final OutputDecoder decoder = new OutputDecoder(this);
     private final EnumWords words = new EnumWords();
     private final LastOutputHash last = new LastOutputHash();
-    private final ExecutionRows executions = new ExecutionRows(this);
     /** Whether the next output is the last one in the database, which is compared. */
     private boolean compares;
+    /** The first side of a match or an allocation, whose second side is the next output. */
+    private long openMatch;
+
+    private int openMatchAccount;
 
     /** Continues after the last output in the database. */
     public ReportingModel(StoredState stored) {
@@ -76,7 +80,7 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
 
     /** Whether the batch has outputs, and no match of which only one side is in it. */
     public boolean hasBatch() {
-        return number > batch.before() && executions.isComplete();
+        return number > batch.before() && openMatch == 0;
     }
 
     /** The number of rows in the current batch. */
@@ -224,7 +228,7 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
         ReportedOrder order = changed(event.orderId());
         order.filled += event.quantity();
         order.value = Math.addExact(order.value, event.value());
-        executions.add(event, order.buy);
+        addExecution(event, order.buy);
         if (event.liquidity() == Liquidity.MAKER || (event.liquidity() == Liquidity.AUCTION && !order.buy)) {
             batch.trade(order.instrument, event.price(), event.quantity());
         }
@@ -233,9 +237,57 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
         }
     }
 
+    /** The two sides of a match follow each other. Each row has the account of the other one. */
+    private void addExecution(ExecutedDecoder event, boolean buy) {
+        boolean second = openMatch == event.matchId();
+        if (second) {
+            batch.setCounterparty(event.accountId());
+        }
+        batch.row(batch.executions())
+                .put(event.matchId())
+                .put(event.orderId())
+                .put(event.accountId())
+                .put(second ? openMatchAccount : 0)
+                .put(event.instrumentId())
+                .put(buy)
+                .put(words.of(event.liquidity()))
+                .put(event.price())
+                .put(event.quantity())
+                .put(event.value())
+                .put(event.fee());
+        openMatch = second ? 0 : event.matchId();
+        openMatchAccount = event.accountId();
+        settle(event.accountId(), event.instrumentId(), buy, event.quantity(), event.value(), event.fee());
+    }
+
+    /** An allocation has no order, and its average price is no number of ticks. The fees of its sides add up to 0. */
     @Override
     public void onAllocated(AllocatedDecoder event) {
-        executions.add(event);
+        boolean buy = event.side() == Side.BUY;
+        batch.row(batch.executions())
+                .put(event.allocationId())
+                .put(0L)
+                .put(event.accountId())
+                .put(event.counterpartyId())
+                .put(event.instrumentId())
+                .put(buy)
+                .put(openMatch == 0 ? "allocated-away" : "allocation")
+                .put(0L)
+                .put(event.quantity())
+                .put(event.value())
+                .put(event.fee());
+        openMatch = openMatch == 0 ? event.allocationId() : 0;
+        settle(event.accountId(), event.instrumentId(), buy, event.quantity(), event.value(), event.fee());
+    }
+
+    private void settle(int account, int instrumentId, boolean buy, long lots, long value, long fee) {
+        TradedInstrument instrument = instrument(instrumentId);
+        long base = Math.multiplyExact(lots, instrument.lotBaseUnits());
+        batch.own(account, instrument.base(), buy ? base : -base);
+        batch.own(account, instrument.quote(), (buy ? -value : value) - fee);
+        if (fee != 0) {
+            batch.own(Accounts.EXCHANGE, instrument.quote(), fee);
+        }
     }
 
     @Override

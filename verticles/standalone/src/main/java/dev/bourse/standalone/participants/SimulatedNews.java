@@ -39,7 +39,7 @@ final class SimulatedNews {
                                         turns.next(),
                                         EVENTS.get(random.nextInt(EVENTS.size())),
                                         node.clock().millis())
-                                .storeIn(node.logs().news())
+                                .storeIn(node.news())
                                 .onFailure(failure ->
                                         LOG.warn("storing simulated news failed: {}", failure.getMessage())));
     }

@@ -48,9 +48,8 @@ public final class Bridge {
      * @param sockets open sockets, a further one is closed immediately
      * @param connectionsOfAddress open connections of one address
      * @param messages messages a second of one socket, with bursts of twice as many
-     * @param charts different charts of all sockets
      */
-    public record Limits(int sockets, int connectionsOfAddress, int messages, int charts) {}
+    public record Limits(int sockets, int connectionsOfAddress, int messages) {}
 
     public Bridge(BrowserClients clients, Limits limits, Clock clock, Telemetry telemetry) {
         this.clients = clients;

@@ -77,7 +77,7 @@ public final class ChatService {
     public ChatService(Node node, Context context, Options options, SessionSource gateway) {
         this.vertx = context.owner();
         this.clock = node.clock();
-        this.chat = new Chat(node.logs().chat().on(context), clock, options.maxRooms());
+        this.chat = new Chat(node.chat().on(context), clock, options.maxRooms());
         this.gateway = gateway;
         this.sessions = new SessionReader(options.gatewayKey());
         this.sent = node.telemetry().counter("chat.messages", "Texts of users that this process has confirmed");

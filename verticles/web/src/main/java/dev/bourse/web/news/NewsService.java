@@ -61,8 +61,8 @@ public final class NewsService {
                 .setPeriodic(
                         TRIM_MILLIS,
                         due -> index.beyond(options.kept())
-                                .forEach(item -> node.logs().news().remove(item.key())));
-        return node.logs().news().on(context).follow(this::changed);
+                                .forEach(item -> node.news().remove(item.key())));
+        return node.news().on(context).follow(this::changed);
     }
 
     /** Calls a listener for each new item. */
@@ -86,7 +86,7 @@ public final class NewsService {
             throw Problem.of(ErrorCode.OVERLOADED).retryAfter(1);
         }
         inFlight++;
-        return item.storeIn(node.logs().news().on(Vertx.currentContext())).transform(stored -> {
+        return item.storeIn(node.news().on(Vertx.currentContext())).transform(stored -> {
             inFlight--;
             if (stored.failed()) {
                 failures.increment();

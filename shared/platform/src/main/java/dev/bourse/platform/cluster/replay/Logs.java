@@ -2,8 +2,6 @@ package dev.bourse.platform.cluster.replay;
 
 import com.hazelcast.core.HazelcastInstance;
 import dev.bourse.platform.cluster.member.IdempotentCalls;
-import dev.bourse.platform.cluster.registry.HazelcastTexts;
-import dev.bourse.platform.cluster.registry.SharedTexts;
 import dev.bourse.platform.log.Overflow;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -23,21 +21,8 @@ public final class Logs {
     private final ReplayLog ticks;
     private final ReplayLog signals;
     private final Function<String, CheckpointStore> checkpoints;
-    private final SharedTexts news;
-    private final SharedTexts chat;
 
     private Logs(ReplayLog ticks, ReplayLog signals, Function<String, CheckpointStore> checkpoints) {
-        this(ticks, signals, checkpoints, SharedTexts.NONE, SharedTexts.NONE);
-    }
-
-    private Logs(
-            ReplayLog ticks,
-            ReplayLog signals,
-            Function<String, CheckpointStore> checkpoints,
-            SharedTexts news,
-            SharedTexts chat) {
-        this.news = news;
-        this.chat = chat;
         this.ticks = ticks;
         this.signals = signals;
         this.checkpoints = checkpoints;
@@ -45,16 +30,6 @@ public final class Logs {
 
     /** The logs of this member, kept where the options say. */
     public static Logs of(Vertx vertx, HazelcastInstance hazelcast, LogOptions options) {
-        Logs logs = ofPartitions(vertx, hazelcast, options);
-        return new Logs(
-                logs.ticks,
-                logs.signals,
-                logs.checkpoints,
-                new HazelcastTexts(vertx, hazelcast.getMap("bourse.news")),
-                new HazelcastTexts(vertx, hazelcast.getMap("bourse.chat")));
-    }
-
-    private static Logs ofPartitions(Vertx vertx, HazelcastInstance hazelcast, LogOptions options) {
         if (options.folder().isPresent() && !options.keeps()) {
             return onDisk(vertx, options, options.folder().get());
         }
@@ -104,16 +79,6 @@ public final class Logs {
     /** The log of the newest signals. */
     public ReplayLog signals() {
         return signals;
-    }
-
-    /** The news items. */
-    public SharedTexts news() {
-        return news;
-    }
-
-    /** The users and rooms of the chat. */
-    public SharedTexts chat() {
-        return chat;
     }
 
     /** The checkpoints of a group. */

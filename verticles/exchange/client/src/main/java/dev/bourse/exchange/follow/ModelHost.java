@@ -15,6 +15,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,13 +39,15 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
     private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long MIN_PARK_NANOS = TimeUnit.MICROSECONDS.toNanos(1);
     private static final long MAX_PARK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    /** Maximum time for queries between two polls for outputs, unless a single query takes longer. */
+    private static final long QUERY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final String name;
     private final ModelSubscription subscription;
     private final ModelSnapshots snapshots;
     private final Supplier<M> models;
     private final Clock clock;
-    private final ModelQueries<M> queries;
+    private final ManyToOneConcurrentArrayQueue<Consumer<M>> queries;
     private final AgentRunner runner;
     private M model;
     private LastOutput last = new LastOutput();
@@ -70,7 +73,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
         this.snapshots = snapshots;
         this.models = models;
         this.clock = clock;
-        queries = new ModelQueries<>(maxQueries);
+        queries = new ManyToOneConcurrentArrayQueue<>(maxQueries);
         model = models.get();
         subscription = new ModelSubscription(outputs, snapshots, new Follower());
         runner = new AgentRunner(
@@ -147,7 +150,17 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
      * @return false if too many queries wait or the thread has ended. No function is called then
      */
     public final <T> boolean ask(Function<M, T> query, Consumer<T> answer, Consumer<RuntimeException> failed) {
-        return !ended && queries.offer(query, answer, failed);
+        return !ended
+                && queries.offer(queried -> {
+                    T found;
+                    try {
+                        found = query.apply(queried);
+                    } catch (RuntimeException fault) {
+                        failed.accept(fault);
+                        return;
+                    }
+                    answer.accept(found);
+                });
     }
 
     /** Returns the number of the last applied output. During {@link #update}, it is ahead of {@link #number}. */
@@ -208,7 +221,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
     private final class Work implements Agent {
         @Override
         public int doWork() {
-            int done = queries.answer(model);
+            int done = answerQueries();
             if (restart) {
                 restart = false;
                 stopped = false;
@@ -225,6 +238,19 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
                 }
             }
             return done;
+        }
+
+        /** Returns the number of answered queries. */
+        private int answerQueries() {
+            int answered = 0;
+            long end = System.nanoTime() + QUERY_NANOS;
+            Consumer<M> query = queries.poll();
+            while (query != null) {
+                query.accept(model);
+                answered++;
+                query = System.nanoTime() < end ? queries.poll() : null;
+            }
+            return answered;
         }
 
         private void fail(RuntimeException fault) {

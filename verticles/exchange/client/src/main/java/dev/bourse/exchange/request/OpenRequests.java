@@ -28,7 +28,7 @@ import org.agrona.DirectBuffer;
  * effects of the answers, so a service needs no storage of its own. Not thread-safe.
  */
 public final class OpenRequests implements ExchangeModel {
-    /** Version of the format of {@link #save}. Increase it with every change of the format. */
+    /** Version of the format of {@link #transfer}. Increase it with every change of the format. */
     public static final int LAYOUT = 2;
 
     private final TreeMap<Long, ServiceRequest.Payment> payments = new TreeMap<>();
