@@ -107,7 +107,7 @@ final class ClassificationHistory {
         if (!LostLog.isGone(head, known)) {
             return head.last();
         }
-        long after = LostLog.beginAfter(known, signals.mostBytes());
+        long after = LostLog.beginAfter(known, signals.maxBytes());
         metrics.logLost(partition, known, after);
         return after;
     }

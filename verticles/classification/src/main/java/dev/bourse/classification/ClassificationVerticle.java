@@ -39,7 +39,7 @@ final class ClassificationVerticle extends VerticleBase {
     /** Batches that wait for an unknown instrument, and the batches after them. */
     private final ArrayDeque<StateBatch> waiting = new ArrayDeque<>();
 
-    private final LaterEngines later;
+    private final AsyncEngines later;
     private final SignalExplainer explainer;
     private final ClassificationOptions options;
     private SignalDeduplicator deduplicator;
@@ -65,7 +65,7 @@ final class ClassificationVerticle extends VerticleBase {
         this.startedNanos = node.clock().nanos();
         this.log = engines.log();
         this.classifiers = new PartitionClassifiers(node, options, engines);
-        this.later = new LaterEngines(node, engines, classifiers.heavy(), this::failed);
+        this.later = new AsyncEngines(node, engines, classifiers.heavy(), this::failed);
         this.explainer = new SignalExplainer(node, engines, later, options.recent());
         this.history = new ClassificationHistory(node, number, options.recent(), engines.metrics());
     }

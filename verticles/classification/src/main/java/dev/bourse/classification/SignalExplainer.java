@@ -25,11 +25,11 @@ import java.util.Optional;
 final class SignalExplainer {
     private final Node node;
     private final Engines engines;
-    private final LaterEngines later;
+    private final AsyncEngines later;
     private final SignalStates states;
 
     /** @param capacity number of signals whose states are kept */
-    SignalExplainer(Node node, Engines engines, LaterEngines later, int capacity) {
+    SignalExplainer(Node node, Engines engines, AsyncEngines later, int capacity) {
         this.node = node;
         this.engines = engines;
         this.later = later;

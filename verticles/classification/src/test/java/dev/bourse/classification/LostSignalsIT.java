@@ -59,7 +59,7 @@ final class LostSignalsIT {
 
             long after = signalsBefore == 0
                     ? 0
-                    : LostLog.beginAfter(signalsBefore, node.logs().signals().mostBytes());
+                    : LostLog.beginAfter(signalsBefore, node.logs().signals().maxBytes());
             assertThat(after).isGreaterThanOrEqualTo(signalsBefore);
             assertThat(stage.signals().header().sequence()).isEqualTo(after + 1);
             assertThat(test.telemetry().scrape()).contains("bourse_classification_log_gone_total " + lostLogs + ".0");

@@ -34,9 +34,9 @@ public record DataOptions(
      * @param universe file of instruments
      * @param generated number of instruments to generate if the generator runs without a universe file
      * @param addUnknown whether unknown symbols are added as instruments
-     * @param most number of instruments from which feeds add no further ones
+     * @param max number of instruments from which feeds add no further ones
      */
-    record InstrumentOptions(Optional<Path> universe, int generated, boolean addUnknown, int most) {}
+    record InstrumentOptions(Optional<Path> universe, int generated, boolean addUnknown, int max) {}
 
     /**
      * Limits of the batches.

@@ -64,7 +64,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
         this.instruments = new RegistryInstruments(
                 node.instruments(),
                 options.instruments().addUnknown(),
-                options.instruments().most(),
+                options.instruments().max(),
                 node.telemetry().counter("data.symbols.failed", "New symbols that could not be added to the cluster"));
     }
 
@@ -121,7 +121,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
     void changeInstruments(DataOptions.InstrumentOptions next) {
         context.runOnContext(called -> {
             options = options.with(next);
-            instruments.limit(next.addUnknown(), next.most());
+            instruments.limit(next.addUnknown(), next.max());
             seed().onFailure(failure -> LOG.error("cannot change the instruments: {}", failure.getMessage()));
         });
     }

@@ -96,7 +96,7 @@ final class LoggedSender implements TickSender {
             LogMetrics metrics,
             Owner owner) {
         this.log = log;
-        this.marks = new MarkSchedule(log.mostBytes());
+        this.marks = new MarkSchedule(log.maxBytes());
         this.node = node;
         this.partition = partition;
         this.epoch = epoch;

@@ -39,7 +39,7 @@ final class LostLogDetector {
                     if (!LostLog.isGone(head, known)) {
                         return head.last();
                     }
-                    long after = LostLog.beginAfter(known, node.logs().ticks().mostBytes());
+                    long after = LostLog.beginAfter(known, node.logs().ticks().maxBytes());
                     metrics.lost(partition, known, after);
                     return after;
                 });

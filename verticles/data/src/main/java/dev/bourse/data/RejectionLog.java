@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RejectionLog implements RejectionListener {
     private static final Logger LOG = LoggerFactory.getLogger(RejectionLog.class);
-    private static final int MOST_PER_SECOND = 10;
+    private static final int MAX_PER_SECOND = 10;
 
     private final String feed;
     private final LongSupplier clockMillis;
@@ -32,7 +32,7 @@ final class RejectionLog implements RejectionListener {
             second = now;
             logged = 0;
         }
-        if (logged == MOST_PER_SECOND) {
+        if (logged == MAX_PER_SECOND) {
             leftOut++;
             return;
         }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 final class FullLogIT {
     private static final long TICKS = 80_000;
     private static final long CHUNK = 2_000;
-    private static final long MOST_BYTES = 1 << 20;
+    private static final long MAX_BYTES = 1 << 20;
 
     private final TestNode test = TestNode.cluster()
             .with("cluster.partitions", "1")
@@ -78,7 +78,7 @@ final class FullLogIT {
             Eventually.equal(true, () -> counted("data.log.full") > 0 || answers.contains("ACK " + chunk));
             sequence = chunk;
         }
-        assertThat(log.head(0).await().bytes()).isBetween(MOST_BYTES / 2, MOST_BYTES);
+        assertThat(log.head(0).await().bytes()).isBetween(MAX_BYTES / 2, MAX_BYTES);
         write(socket, lines(sequence, TICKS) + "BYE\n");
         return socket;
     }

@@ -334,8 +334,8 @@ final class LoggedSenderIT {
         }
 
         @Override
-        public long mostBytes() {
-            return whole.mostBytes();
+        public long maxBytes() {
+            return whole.maxBytes();
         }
 
         @Override

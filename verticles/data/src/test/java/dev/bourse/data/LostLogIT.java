@@ -57,7 +57,7 @@ final class LostLogIT {
                     .mapEmpty()
                     .await();
 
-            long first = LostLog.beginAfter(CHECKPOINT, node.logs().ticks().mostBytes()) + 1;
+            long first = LostLog.beginAfter(CHECKPOINT, node.logs().ticks().maxBytes()) + 1;
             assertThat(first).isGreaterThan(SEEN);
             Eventually.equal(true, () -> !applied.isEmpty());
             LogHead head = node.logs().ticks().head(0).await();

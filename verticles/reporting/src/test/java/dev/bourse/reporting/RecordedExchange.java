@@ -95,7 +95,7 @@ public final class RecordedExchange implements FollowedOutputs.Source {
     }
 
     private final class Subscription implements FollowedOutputs {
-        private static final int MOST = 100;
+        private static final int MAX = 100;
 
         private long next;
 
@@ -110,7 +110,7 @@ public final class RecordedExchange implements FollowedOutputs.Source {
                     throw new OutputsPurgedException("output " + next + " is deleted");
                 }
                 int read = 0;
-                for (; read < MOST && next <= outputs.size(); read++) {
+                for (; read < MAX && next <= outputs.size(); read++) {
                     byte[] output = outputs.get((int) next - 1);
                     consumer.onOutput(next, new UnsafeBuffer(output), 0, output.length);
                     next++;

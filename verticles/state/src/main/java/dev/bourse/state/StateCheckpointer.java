@@ -87,7 +87,7 @@ final class StateCheckpointer {
         this.clock = node.clock();
         this.metrics = metrics;
         this.actions = actions;
-        this.schedule = new CheckpointSchedule(intervalMillis, ticks.mostBytes(), clock.millis());
+        this.schedule = new CheckpointSchedule(intervalMillis, ticks.maxBytes(), clock.millis());
     }
 
     /** Continues after a restored checkpoint. Classification may not have confirmed it yet. */

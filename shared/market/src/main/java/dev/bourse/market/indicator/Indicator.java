@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /** An indicator with all of its parameters, such as {@code macd:12:26:9}. */
 public record Indicator(IndicatorKind kind, List<Double> parameters) {
     /** The most indicators that a client may request at once. */
-    public static final int MOST_REQUESTED = 8;
+    public static final int MAX_REQUESTED = 8;
 
     /**
      * The number of earlier bars that are read for indicators on request. Usual averages forget their start by then.
@@ -54,15 +54,15 @@ public record Indicator(IndicatorKind kind, List<Double> parameters) {
     }
 
     /**
-     * Reads the request of a client: up to {@link #MOST_REQUESTED} indicators with commas between them.
+     * Reads the request of a client: up to {@link #MAX_REQUESTED} indicators with commas between them.
      *
      * @throws IllegalArgumentException with the text and what is allowed
      */
     public static List<Indicator> parseAll(String text) {
         List<String> words = text.isEmpty() ? List.of() : List.of(text.split(",", -1));
-        if (words.size() > MOST_REQUESTED) {
+        if (words.size() > MAX_REQUESTED) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not allowed, allowed are up to " + MOST_REQUESTED + " indicators");
+                    "'" + text + "' is not allowed, allowed are up to " + MAX_REQUESTED + " indicators");
         }
         return words.stream().map(Indicator::parse).distinct().toList();
     }

@@ -94,9 +94,9 @@ public final class BatchSender<B extends Batch> {
         rewinds = handler;
     }
 
-    /** Keeps up to {@code mostRows} rows of acknowledged batches, for a receiver that restarts from its checkpoint. */
-    public void retain(int mostRows) {
-        window.retain(mostRows);
+    /** Keeps up to {@code maxRows} rows of acknowledged batches, for a receiver that restarts from its checkpoint. */
+    public void retain(int maxRows) {
+        window.retain(maxRows);
     }
 
     /** Drops acknowledged batches up to {@code sequence}, because no receiver needs them. */

@@ -34,13 +34,13 @@ public final class Observers<B extends Batch> {
     static final String SINCE = "since";
 
     /** Maximum number of observers of a partition. */
-    static final int MOST = 256;
+    static final int MAX = 256;
 
     /** Time without an acknowledgement after which an observer is removed. */
     static final long SILENT_MILLIS = 10_000;
 
     /** Batches with more rows are always conflated. */
-    private static final int LARGE = ObserverWindow.MOST_ROWS / 2;
+    private static final int LARGE = ObserverWindow.MAX_ROWS / 2;
 
     private static final int TOO_MANY = 429;
 
@@ -151,8 +151,8 @@ public final class Observers<B extends Batch> {
         }
         ObserverWindow window = windows.get(observer);
         if (window == null) {
-            if (windows.size() == MOST) {
-                message.fail(TOO_MANY, "partition " + partition + " already has " + MOST + " observers");
+            if (windows.size() == MAX) {
+                message.fail(TOO_MANY, "partition " + partition + " already has " + MAX + " observers");
                 return;
             }
             window = new ObserverWindow(newest, millis());

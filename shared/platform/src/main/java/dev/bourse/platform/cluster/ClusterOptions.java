@@ -29,7 +29,7 @@ public record ClusterOptions(
         QuorumOptions quorum,
         Backups backups,
         HazelcastOptions hazelcast) {
-    private static final int MOST_MEMBERS = 10_000;
+    private static final int MAX_MEMBERS = 10_000;
 
     /**
      * The members that are needed to work.
@@ -99,9 +99,9 @@ public record ClusterOptions(
 
     /** Without a cluster, the process works alone. */
     private static QuorumOptions quorum(Settings settings, boolean joins) {
-        int size = settings.integer("cluster.size", 0, 0, MOST_MEMBERS);
+        int size = settings.integer("cluster.size", 0, 0, MAX_MEMBERS);
         int half = Math.max(1, (size + 1) / 2);
-        int minimum = settings.integer("cluster.minimum", half, 1, MOST_MEMBERS);
+        int minimum = settings.integer("cluster.minimum", half, 1, MAX_MEMBERS);
         if (minimum < half) {
             settings.fault(
                     "cluster.minimum",

@@ -9,14 +9,14 @@ import java.util.random.RandomGenerator;
  */
 public final class Backoff {
     private final long firstNanos;
-    private final long mostNanos;
+    private final long maxNanos;
     private final RandomGenerator random;
     private long nanos;
 
     /** Starts with the delay {@code first} and grows up to {@code most}. */
     public Backoff(Duration first, Duration most, RandomGenerator random) {
         firstNanos = first.toNanos();
-        mostNanos = Math.max(firstNanos, most.toNanos());
+        maxNanos = Math.max(firstNanos, most.toNanos());
         this.random = random;
         nanos = firstNanos;
     }
@@ -24,7 +24,7 @@ public final class Backoff {
     /** The delay before the next attempt, in nanoseconds. */
     public long nextNanos() {
         long drawn = nanos / 2 + random.nextLong(nanos / 2 + 1);
-        nanos = Math.min(mostNanos, 2 * nanos);
+        nanos = Math.min(maxNanos, 2 * nanos);
         return drawn;
     }
 

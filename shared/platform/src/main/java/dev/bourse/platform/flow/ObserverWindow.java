@@ -3,18 +3,18 @@ package dev.bourse.platform.flow;
 import java.util.ArrayDeque;
 
 /**
- * The batches in flight to one observer. With {@link #MOST_BATCHES} batches or {@link #MOST_ROWS} rows in flight, the
+ * The batches in flight to one observer. With {@link #MAX_BATCHES} batches or {@link #MAX_ROWS} rows in flight, the
  * owner sends no further ones. When there is room again, one batch replaces those that were withheld. So a slow, paused
  * or dead observer has a bounded cost. Used by one thread.
  */
 public final class ObserverWindow {
     /** Maximum number of batches in flight. */
-    public static final int MOST_BATCHES = 32;
+    public static final int MAX_BATCHES = 32;
 
     /** Number of rows in flight after which no further batch is sent. The last batch may exceed it. */
-    public static final int MOST_ROWS = 1_024;
+    public static final int MAX_ROWS = 1_024;
 
-    private final ArrayDeque<Sent> sent = new ArrayDeque<>(MOST_BATCHES);
+    private final ArrayDeque<Sent> sent = new ArrayDeque<>(MAX_BATCHES);
     private long last;
     private int rows;
     private boolean behind;
@@ -35,7 +35,7 @@ public final class ObserverWindow {
 
     /** Whether another batch may be sent. */
     public boolean hasRoom() {
-        return sent.size() < MOST_BATCHES && rows < MOST_ROWS;
+        return sent.size() < MAX_BATCHES && rows < MAX_ROWS;
     }
 
     /** Adds a batch that is being sent. It is the next one, or replaces all batches after {@link #last()}. */

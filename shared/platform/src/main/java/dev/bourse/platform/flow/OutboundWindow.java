@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The sender's window of unacknowledged batches. It is full with {@code capacity} batches or {@value #MOST_ROWS} rows,
+ * The sender's window of unacknowledged batches. It is full with {@code capacity} batches or {@value #MAX_ROWS} rows,
  * and the sender must wait until there is room. So a slow or absent receiver slows the sender down, and memory use
  * stays bounded. Used by one thread.
  */
 public final class OutboundWindow<B extends Batch> {
     /** With states of 250 bytes, a full window has 1 MB. The last batch may exceed it. */
-    static final int MOST_ROWS = 4_096;
+    static final int MAX_ROWS = 4_096;
 
     private final long epoch;
     private final int capacity;
@@ -21,7 +21,7 @@ public final class OutboundWindow<B extends Batch> {
     /** Acknowledged batches that directly precede the unacknowledged ones. */
     private final ArrayDeque<B> retained = new ArrayDeque<>();
 
-    private int mostRetained;
+    private int maxRetained;
     private long retainedRows;
     private long retainedFrom;
     private long rows;
@@ -45,11 +45,11 @@ public final class OutboundWindow<B extends Batch> {
     }
 
     /**
-     * Keeps up to {@code mostRows} rows of acknowledged batches, for a receiver that restarts from its checkpoint. The
+     * Keeps up to {@code maxRows} rows of acknowledged batches, for a receiver that restarts from its checkpoint. The
      * oldest are dropped first.
      */
-    public void retain(int mostRows) {
-        mostRetained = mostRows;
+    public void retain(int maxRows) {
+        maxRetained = maxRows;
     }
 
     public long epoch() {
@@ -57,7 +57,7 @@ public final class OutboundWindow<B extends Batch> {
     }
 
     public boolean hasRoom() {
-        return unacknowledged.size() < capacity && rows < MOST_ROWS;
+        return unacknowledged.size() < capacity && rows < MAX_ROWS;
     }
 
     /** Number of batches in flight. */
@@ -105,7 +105,7 @@ public final class OutboundWindow<B extends Batch> {
                 retainedRows += weight(batch);
             }
         }
-        while (retainedRows > mostRetained) {
+        while (retainedRows > maxRetained) {
             dropRetained();
         }
         return freed;

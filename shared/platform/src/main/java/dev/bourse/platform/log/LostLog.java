@@ -7,7 +7,7 @@ package dev.bourse.platform.log;
  */
 public final class LostLog {
     /** Minimum size of an entry in the log. */
-    private static final long LEAST_BYTES = 64;
+    private static final long MIN_BYTES = 64;
 
     private LostLog() {}
 
@@ -20,9 +20,9 @@ public final class LostLog {
      * The sequence after which the writer of a lost log continues.
      *
      * @param known the newest batch in a checkpoint of a reader
-     * @param mostBytes maximum size of the log
+     * @param maxBytes maximum size of the log
      */
-    public static long beginAfter(long known, long mostBytes) {
-        return known + mostBytes / LEAST_BYTES;
+    public static long beginAfter(long known, long maxBytes) {
+        return known + maxBytes / MIN_BYTES;
     }
 }

@@ -36,8 +36,8 @@ public final class PartitionLog {
      * Keeps entries after {@link #trim} as long as the log is not larger than this, for readers that it does not wait
      * for. The default is 0.
      */
-    public void keepTrimmed(long most) {
-        spareBytes = most;
+    public void keepTrimmed(long max) {
+        spareBytes = max;
     }
 
     /** Accepts any writer again. After a restart of all processes, the epochs begin again at 1. */
@@ -49,9 +49,9 @@ public final class PartitionLog {
      * Appends the entries after {@link LogHead#last} and skips earlier ones. It stops at the first entry that cannot be
      * appended.
      *
-     * @param mostBytes maximum size of all entries. An empty log accepts one entry of any size
+     * @param maxBytes maximum size of all entries. An empty log accepts one entry of any size
      */
-    public AppendResult append(long ofEpoch, List<LogEntry> added, long mostBytes, Overflow overflow) {
+    public AppendResult append(long ofEpoch, List<LogEntry> added, long maxBytes, Overflow overflow) {
         if (ofEpoch < epoch) {
             return answer(AppendResult.Outcome.FENCED);
         }
@@ -63,7 +63,7 @@ public final class PartitionLog {
                 return answer(AppendResult.Outcome.OUT_OF_ORDER);
             }
             if (entry.sequence() == last + 1) {
-                if (!makeRoom(entry.bytes(), mostBytes, overflow)) {
+                if (!makeRoom(entry.bytes(), maxBytes, overflow)) {
                     return answer(AppendResult.Outcome.FULL);
                 }
                 entries.add(entry);
@@ -101,20 +101,20 @@ public final class PartitionLog {
         dropTrimmed(spareBytes);
     }
 
-    private void dropTrimmed(long most) {
-        while (bytes > most && !entries.isEmpty() && entries.element().sequence() <= trimmed) {
+    private void dropTrimmed(long max) {
+        while (bytes > max && !entries.isEmpty() && entries.element().sequence() <= trimmed) {
             bytes -= entries.remove().bytes();
         }
     }
 
-    /** The entries after {@code after}, up to {@code mostBytes} but at least one. */
-    public LogSlice read(long after, long mostBytes) {
+    /** The entries after {@code after}, up to {@code maxBytes} but at least one. */
+    public LogSlice read(long after, long maxBytes) {
         List<LogEntry> slice = new ArrayList<>();
         long taken = 0;
         for (LogEntry entry : entries) {
             if (entry.sequence() > after) {
                 taken += entry.bytes();
-                if (taken > mostBytes && !slice.isEmpty()) {
+                if (taken > maxBytes && !slice.isEmpty()) {
                     break;
                 }
                 slice.add(entry);
@@ -132,12 +132,12 @@ public final class PartitionLog {
         return last + 1 - entries.size();
     }
 
-    private boolean makeRoom(int needed, long mostBytes, Overflow overflow) {
-        dropTrimmed(Math.max(0, mostBytes - needed));
-        while (overflow == Overflow.DROP_OLDEST && bytes + needed > mostBytes && !entries.isEmpty()) {
+    private boolean makeRoom(int needed, long maxBytes, Overflow overflow) {
+        dropTrimmed(Math.max(0, maxBytes - needed));
+        while (overflow == Overflow.DROP_OLDEST && bytes + needed > maxBytes && !entries.isEmpty()) {
             bytes -= entries.remove().bytes();
         }
-        return bytes + needed <= mostBytes || entries.isEmpty();
+        return bytes + needed <= maxBytes || entries.isEmpty();
     }
 
     private AppendResult answer(AppendResult.Outcome outcome) {

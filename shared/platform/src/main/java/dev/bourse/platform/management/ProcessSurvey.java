@@ -2,7 +2,7 @@ package dev.bourse.platform.management;
 
 import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.redis.RedisLink;
-import dev.bourse.platform.survey.Question;
+import dev.bourse.platform.survey.SurveyQuery;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Asks all processes a question and collects their answers. Without Redis, it asks its own process. Runs on the context
+ * Asks all processes a query and collects their answers. Without Redis, it asks its own process. Runs on the context
  * that created it.
  */
 public final class ProcessSurvey {
@@ -28,12 +28,12 @@ public final class ProcessSurvey {
     private final String client = UUID.randomUUID().toString();
     private final Context context;
     private final Optional<EventBus> ownProcess;
-    private final Optional<RedisLink> questions;
+    private final Optional<RedisLink> queries;
     private final Optional<RedisLink> answers;
     private final Map<Long, Round> rounds = new HashMap<>();
     private long asked;
 
-    /** The answers to one question. They can arrive before Redis has said how many to expect. */
+    /** The answers to one query. They can arrive before Redis has said how many to expect. */
     private static final class Round {
         private final List<JsonObject> received = new ArrayList<>();
         private final Promise<List<JsonObject>> done = Promise.promise();
@@ -56,50 +56,50 @@ public final class ProcessSurvey {
     public ProcessSurvey(Vertx vertx, Optional<RedisAddress> redis, Optional<EventBus> ownProcess) {
         this.context = vertx.getOrCreateContext();
         this.ownProcess = ownProcess;
-        questions = redis.map(address ->
+        queries = redis.map(address ->
                 RedisLink.open(vertx, address, SurveyMessage.REDIS_TIMEOUT, opened -> Future.succeededFuture()));
         answers = redis.map(
                 address -> SurveyMessage.subscribe(vertx, address, SurveyMessage.ANSWERS + client, this::received));
     }
 
-    /** Whether questions reach other processes. */
+    /** Whether queries reach other processes. */
     private boolean isConnected() {
-        return questions.filter(RedisLink::isConnected).isPresent()
+        return queries.filter(RedisLink::isConnected).isPresent()
                 && answers.filter(RedisLink::isConnected).isPresent();
     }
 
     /** Returns the answers that arrive within three seconds. */
-    public <T> Future<List<T>> ask(Question question, Class<T> answer) {
+    public <T> Future<List<T>> ask(SurveyQuery query, Class<T> answer) {
         long number = ++asked;
         return context.executeBlocking(
                         () -> new SurveyMessage(
-                                client, number, question.getClass().getSimpleName(), JsonObject.mapFrom(question)),
+                                client, number, query.getClass().getSimpleName(), JsonObject.mapFrom(query)),
                         false)
                 .compose(this::collect)
                 .compose(all -> context.executeBlocking(
                         () -> all.stream().map(json -> json.mapTo(answer)).toList(), false));
     }
 
-    private Future<List<JsonObject>> collect(SurveyMessage question) {
+    private Future<List<JsonObject>> collect(SurveyMessage query) {
         Round round = new Round();
-        rounds.put(question.number(), round);
+        rounds.put(query.number(), round);
         long timer = context.owner().setTimer(TIMEOUT_MILLIS, due -> round.expect(0));
         if (isConnected()) {
-            question.publish(questions.orElseThrow(), SurveyMessage.QUESTIONS)
-                    .onComplete(round::expect, failure -> askOwnProcess(question, round));
+            query.publish(queries.orElseThrow(), SurveyMessage.QUERIES)
+                    .onComplete(round::expect, failure -> askOwnProcess(query, round));
         } else {
-            askOwnProcess(question, round);
+            askOwnProcess(query, round);
         }
         return round.done.future().andThen(ended -> {
             context.owner().cancelTimer(timer);
-            rounds.remove(question.number());
+            rounds.remove(query.number());
         });
     }
 
-    private void askOwnProcess(SurveyMessage question, Round round) {
+    private void askOwnProcess(SurveyMessage query, Round round) {
         ownProcess.ifPresentOrElse(
                 bus -> bus.<JsonObject>request(
-                                SurveyResponder.LOCAL, question.json(), new DeliveryOptions().setLocalOnly(true))
+                                SurveyResponder.LOCAL, query.json(), new DeliveryOptions().setLocalOnly(true))
                         .onComplete(answer -> context.runOnContext(back -> {
                             if (answer.succeeded() && round.received.isEmpty()) {
                                 round.add(answer.result().body());

@@ -2,7 +2,7 @@ package dev.bourse.platform.management;
 
 import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.redis.RedisLink;
-import dev.bourse.platform.survey.Question;
+import dev.bourse.platform.survey.SurveyQuery;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -14,15 +14,15 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * A question or an answer on a channel of Redis. Redis carries them because it is the only server that all processes
+ * A query or an answer on a channel of Redis. Redis carries them because it is the only server that all processes
  * share.
  *
  * @param client the client that has asked
- * @param number the client's number of the question
- * @param type the simple name of the question's record
+ * @param number the client's number of the query
+ * @param type the simple name of the query's record
  */
 record SurveyMessage(String client, long number, String type, JsonObject body) {
-    static final String QUESTIONS = "survey:questions";
+    static final String QUERIES = "survey:questions";
     static final String ANSWERS = "survey:answers:";
     static final Duration REDIS_TIMEOUT = Duration.ofSeconds(5);
 
@@ -50,12 +50,12 @@ record SurveyMessage(String client, long number, String type, JsonObject body) {
         return JsonObject.of("client", client, "number", number, "type", type, "body", body);
     }
 
-    Question question() {
-        return Arrays.stream(Question.class.getPermittedSubclasses())
+    SurveyQuery query() {
+        return Arrays.stream(SurveyQuery.class.getPermittedSubclasses())
                 .filter(known -> known.getSimpleName().equals(type))
-                .map(known -> (Question) body.mapTo(known))
+                .map(known -> (SurveyQuery) body.mapTo(known))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("the question " + type + " is not known"));
+                .orElseThrow(() -> new IllegalArgumentException("the query " + type + " is not known"));
     }
 
     SurveyMessage answer(Record answer) {

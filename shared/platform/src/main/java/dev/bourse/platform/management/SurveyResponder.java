@@ -5,7 +5,7 @@ import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.platform.survey.LatencyReport;
 import dev.bourse.platform.survey.ProcessReport;
-import dev.bourse.platform.survey.Question;
+import dev.bourse.platform.survey.SurveyQuery;
 import dev.bourse.platform.telemetry.LatencyMonitor;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import io.vertx.core.Future;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers the questions of gateways about this process. It does nothing while nobody asks. */
+/** Answers the queries of gateways about this process. It does nothing while nobody asks. */
 public final class SurveyResponder {
     /** The address at which a gateway in this process asks while it has no Redis. */
     static final String LOCAL = "survey.local";
@@ -57,15 +57,15 @@ public final class SurveyResponder {
         redis.ifPresent(address -> {
             RedisLink answers =
                     RedisLink.open(vertx, address, SurveyMessage.REDIS_TIMEOUT, opened -> Future.succeededFuture());
-            RedisLink questions = SurveyMessage.subscribe(
+            RedisLink queries = SurveyMessage.subscribe(
                     vertx,
                     address,
-                    SurveyMessage.QUESTIONS,
-                    question -> answer(question)
+                    SurveyMessage.QUERIES,
+                    query -> answer(query)
                             .compose(answer -> answer.publish(answers, SurveyMessage.ANSWERS + answer.client()))
                             .onFailure(failure ->
-                                    LOG.warn("cannot answer a question of the console: {}", failure.toString())));
-            links = List.of(questions, answers);
+                                    LOG.warn("cannot answer a query of the console: {}", failure.toString())));
+            links = List.of(queries, answers);
         });
     }
 
@@ -74,43 +74,43 @@ public final class SurveyResponder {
         links.forEach(RedisLink::close);
     }
 
-    private void answerLocally(Message<JsonObject> question) {
-        answer(SurveyMessage.of(question.body()))
-                .onComplete(answer -> question.reply(answer.body()), failure -> question.fail(500, failure.toString()));
+    private void answerLocally(Message<JsonObject> query) {
+        answer(SurveyMessage.of(query.body()))
+                .onComplete(answer -> query.reply(answer.body()), failure -> query.fail(500, failure.toString()));
     }
 
     private Future<SurveyMessage> answer(SurveyMessage message) {
-        return vertx.executeBlocking(message::question, false)
-                .compose(question -> analysisFor(question)
-                        .compose(cluster ->
-                                vertx.executeBlocking(() -> message.answer(answer(question, cluster)), false)));
+        return vertx.executeBlocking(message::query, false)
+                .compose(query -> analysisFor(query)
+                        .compose(
+                                cluster -> vertx.executeBlocking(() -> message.answer(answer(query, cluster)), false)));
     }
 
-    private Future<Optional<ProcessReport.Analysis>> analysisFor(Question question) {
-        return question instanceof Question.Status ? analysis.get() : Future.succeededFuture(Optional.empty());
+    private Future<Optional<ProcessReport.Analysis>> analysisFor(SurveyQuery query) {
+        return query instanceof SurveyQuery.Status ? analysis.get() : Future.succeededFuture(Optional.empty());
     }
 
-    private Record answer(Question question, Optional<ProcessReport.Analysis> cluster) {
+    private Record answer(SurveyQuery query, Optional<ProcessReport.Analysis> cluster) {
         LatencyMonitor latency = telemetry.latency();
-        return switch (question) {
-            case Question.Status(Set<String> meters) ->
+        return switch (query) {
+            case SurveyQuery.Status(Set<String> meters) ->
                 new ProcessReport(self, checks(), telemetry.read(meters), cluster.orElse(null));
-            case Question.Latency(int seconds, Set<String> meters) ->
+            case SurveyQuery.Latency(int seconds, Set<String> meters) ->
                 new LatencyReport(latency.latencies(Duration.ofSeconds(seconds)), telemetry.read(meters));
-            case Question.Bursts(String hop, long first, int windows) ->
-                new Question.Bursts.Answer(latency.bursts(hop, first, windows));
-            case Question.Breaches() ->
-                new Question.Breaches.Answer(
+            case SurveyQuery.Bursts(String hop, long first, int windows) ->
+                new SurveyQuery.Bursts.Answer(latency.bursts(hop, first, windows));
+            case SurveyQuery.Breaches() ->
+                new SurveyQuery.Breaches.Answer(
                         self.name(),
                         latency.breaches().stream().map(Breach::withoutTraffic).toList());
-            case Question.Traffic(String process, long time) ->
-                new Question.Breaches.Answer(
+            case SurveyQuery.Traffic(String process, long time) ->
+                new SurveyQuery.Breaches.Answer(
                         self.name(),
                         latency.breaches().stream()
                                 .filter(breach -> process.equals(self.name())
                                         && breach.late().time() == time)
                                 .toList());
-            case Question.Kill(String run) -> new Question.Kill.Answer(kill(run));
+            case SurveyQuery.Kill(String run) -> new SurveyQuery.Kill.Answer(kill(run));
         };
     }
 

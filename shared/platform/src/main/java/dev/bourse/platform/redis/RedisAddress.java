@@ -33,7 +33,7 @@ public record RedisAddress(List<HostPort> servers, String master, String user, S
     public static final String FILE = "url";
 
     /** Most commands that wait for an answer. Each partition of the analysis can have two. */
-    private static final int MOST_COMMANDS = 1 << 14;
+    private static final int MAX_COMMANDS = 1 << 14;
 
     private static final String KEY = "redis.url";
     private static final String ALLOWED =
@@ -96,7 +96,7 @@ public record RedisAddress(List<HostPort> servers, String master, String user, S
     }
 
     RedisOptions options() {
-        RedisOptions options = new RedisOptions().setPoolRecycleTimeout(-1).setMaxWaitingHandlers(MOST_COMMANDS);
+        RedisOptions options = new RedisOptions().setPoolRecycleTimeout(-1).setMaxWaitingHandlers(MAX_COMMANDS);
         servers.forEach(server -> options.addConnectionString("redis://" + server));
         if (!password.isEmpty()) {
             options.setPassword(password);

@@ -32,7 +32,7 @@ final class RotatingFile extends RollingFileAppender<Line> {
     private static final long REPORT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Path path;
-    private final long mostBytes;
+    private final long maxBytes;
     private final int kept;
     private final Runnable done;
     private final LongAdder lost = new LongAdder();
@@ -44,9 +44,9 @@ final class RotatingFile extends RollingFileAppender<Line> {
     private long reportAt = System.nanoTime();
 
     /** @param done called after each line */
-    RotatingFile(Path path, long mostBytes, int kept, Runnable done) throws IOException {
+    RotatingFile(Path path, long maxBytes, int kept, Runnable done) throws IOException {
         this.path = path;
-        this.mostBytes = mostBytes;
+        this.maxBytes = maxBytes;
         this.kept = kept;
         this.done = done;
         Path folder = path.toAbsolutePath().getParent();
@@ -75,7 +75,7 @@ final class RotatingFile extends RollingFileAppender<Line> {
 
     @Override
     public void openFile(String name) throws IOException {
-        if (kept == 0 && bytes >= mostBytes) {
+        if (kept == 0 && bytes >= maxBytes) {
             Files.deleteIfExists(path);
         }
         PrivateFiles.open(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND)
@@ -110,7 +110,7 @@ final class RotatingFile extends RollingFileAppender<Line> {
             return;
         }
         try {
-            if (bytes >= 2 * mostBytes) {
+            if (bytes >= 2 * maxBytes) {
                 throw new IOException("the file has twice its size, because it cannot be renamed");
             }
             pending.writeTo(getOutputStream());
@@ -169,7 +169,7 @@ final class RotatingFile extends RollingFileAppender<Line> {
         TriggeringPolicyBase<Line> limit = new TriggeringPolicyBase<>() {
             @Override
             public boolean isTriggeringEvent(File active, Line next) {
-                return bytes + pending.size() >= mostBytes;
+                return bytes + pending.size() >= maxBytes;
             }
         };
         limit.start();

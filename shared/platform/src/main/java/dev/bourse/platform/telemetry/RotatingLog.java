@@ -32,15 +32,15 @@ public final class RotatingLog implements AutoCloseable {
      * Opens the file for appending.
      *
      * @param thread the last part of the name of the writer's thread
-     * @param mostBytes the size of a full file, 1 or more
+     * @param maxBytes the size of a full file, 1 or more
      * @param kept the number of full files to keep, 0 or more
      * @param waiting the number of lines that may wait
      * @throws IOException if the file cannot be opened
      */
-    public RotatingLog(String thread, Path file, long mostBytes, int kept, int waiting) throws IOException {
+    public RotatingLog(String thread, Path file, long maxBytes, int kept, int waiting) throws IOException {
         this.capacity = waiting + 1;
         this.room = new Semaphore(capacity);
-        this.file = new RotatingFile(file, mostBytes, kept, this::written);
+        this.file = new RotatingFile(file, maxBytes, kept, this::written);
         writer.setContext(this.file.getContext());
         writer.setName(thread);
         writer.setQueueSize(capacity);

@@ -110,7 +110,7 @@ class ObserversTest {
                 .isEqualTo(new JsonObject().put("epoch", EPOCH).put("sent", 0L).put("last", 0L));
         publish(MANY);
 
-        int window = ObserverWindow.MOST_BATCHES;
+        int window = ObserverWindow.MAX_BATCHES;
         assertThat(sequences(window)).containsExactlyElementsOf(upTo(window));
         assertThat(List.of(counts.rows.get(), counts.withheld.get(), (long) paused.size()))
                 .containsExactly((long) window * ROWS, MANY - window, 0L);
@@ -173,10 +173,10 @@ class ObserversTest {
         observe();
         publish(MANY);
         for (int again = 0; again < 5; again++) {
-            assertThat(observe().getLong("sent")).isEqualTo(ObserverWindow.MOST_BATCHES);
+            assertThat(observe().getLong("sent")).isEqualTo(ObserverWindow.MAX_BATCHES);
         }
-        assertThat(counts.rows).hasValue((long) ObserverWindow.MOST_BATCHES * ROWS);
-        assertThat(paused).hasSizeLessThanOrEqualTo(ObserverWindow.MOST_BATCHES);
+        assertThat(counts.rows).hasValue((long) ObserverWindow.MAX_BATCHES * ROWS);
+        assertThat(paused).hasSizeLessThanOrEqualTo(ObserverWindow.MAX_BATCHES);
     }
 
     @Test
@@ -190,7 +190,7 @@ class ObserversTest {
                 assertThat(seen.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo(round * 4L + i + 1);
             }
         }
-        assertThat(paused).hasSize(ObserverWindow.MOST_BATCHES);
+        assertThat(paused).hasSize(ObserverWindow.MAX_BATCHES);
         on(observation::close).await();
         publish(1);
         assertThat(seen).isEmpty();
@@ -229,7 +229,7 @@ class ObserversTest {
         ready = false;
         assertThatThrownBy(this::observe).isInstanceOf(ReplyException.class).hasMessageContaining("not ready yet");
         ready = true;
-        for (int number = 0; number < Observers.MOST; number++) {
+        for (int number = 0; number < Observers.MAX; number++) {
             ask("observer-" + number);
         }
         assertThatThrownBy(this::observe)
@@ -257,14 +257,14 @@ class ObserversTest {
         JsonObject request =
                 new JsonObject().put("op", "observe").put("observer", "signals").put("sequence", 4);
         vertx.eventBus().request(Stage.SIGNALS.query(0), request).await();
-        int more = ObserverWindow.MOST_BATCHES + 9;
+        int more = ObserverWindow.MAX_BATCHES + 9;
         on(() -> {
             for (int i = 0; i < more; i++) {
                 publisher.publish(publisher.number(0, 0, header -> new SignalBatch(header, List.of())));
             }
             return more;
         });
-        for (long sequence = 5; sequence < 5 + ObserverWindow.MOST_BATCHES; sequence++) {
+        for (long sequence = 5; sequence < 5 + ObserverWindow.MAX_BATCHES; sequence++) {
             assertThat(take(signals).body().header().sequence()).isEqualTo(sequence);
         }
         vertx.eventBus()

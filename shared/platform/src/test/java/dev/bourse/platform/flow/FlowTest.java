@@ -70,9 +70,9 @@ class FlowTest {
     @Test
     void aFewLargeBatchesFillAWindow() {
         OutboundWindow<Batch> window = new OutboundWindow<>(EPOCH, 0, 32);
-        window.sent(batch(1, OutboundWindow.MOST_ROWS - 1));
+        window.sent(batch(1, OutboundWindow.MAX_ROWS - 1));
         assertThat(window.hasRoom()).isTrue();
-        window.sent(batch(2, OutboundWindow.MOST_ROWS));
+        window.sent(batch(2, OutboundWindow.MAX_ROWS));
         assertThat(window.hasRoom()).isFalse();
         window.acknowledged(EPOCH, 1);
         assertThat(window.hasRoom()).isFalse();
@@ -167,7 +167,7 @@ class FlowTest {
                     rows.put(instrument, owned[instrument]);
                 }
                 if (window.hasRoom() && !window.behind()) {
-                    window.sent(newest, ObserverWindow.MOST_ROWS / 10);
+                    window.sent(newest, ObserverWindow.MAX_ROWS / 10);
                     inFlight.add(Map.entry(newest, rows));
                 } else {
                     window.withhold();
@@ -187,8 +187,8 @@ class FlowTest {
                 window.sent(newest, changed.size());
                 inFlight.add(Map.entry(newest, changed));
             }
-            assertThat(inFlight.size()).isLessThanOrEqualTo(ObserverWindow.MOST_BATCHES);
-            assertThat(window.rows()).isLessThan(ObserverWindow.MOST_ROWS * 11 / 10);
+            assertThat(inFlight.size()).isLessThanOrEqualTo(ObserverWindow.MAX_BATCHES);
+            assertThat(window.rows()).isLessThan(ObserverWindow.MAX_ROWS * 11 / 10);
         }
         assertThat(seen).isEqualTo(owned);
         assertThat(window.rows()).isZero();
@@ -197,7 +197,7 @@ class FlowTest {
     @Test
     void anObserversWindowRejectsRepeatedBatchesAndThoseWithoutRoom() {
         ObserverWindow window = new ObserverWindow(5, 0);
-        window.sent(6, ObserverWindow.MOST_ROWS);
+        window.sent(6, ObserverWindow.MAX_ROWS);
         assertThatThrownBy(() -> window.sent(7, 1)).hasMessage("batch 7 sent after 6 with 1024 rows in flight");
         assertThat(List.of(window.silentFor(10, 9), window.silentFor(10, 10))).containsExactly(false, true);
         window.acknowledged(6, 10);

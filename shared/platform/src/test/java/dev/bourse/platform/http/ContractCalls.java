@@ -125,7 +125,7 @@ public final class ContractCalls {
 
     /** Sends a GET request to a server. */
     @FunctionalInterface
-    public interface Question {
+    public interface SurveyQuery {
         /** Returns the document at a path. */
         JsonObject ask(String target) throws Exception;
     }
@@ -133,7 +133,7 @@ public final class ContractCalls {
     /**
      * Sends all invalid variants without a body. Returns those that got another error than expected, with that error.
      */
-    public static Map<String, String> unexpectedErrors(JsonObject document, Question question) throws Exception {
+    public static Map<String, String> unexpectedErrors(JsonObject document, SurveyQuery question) throws Exception {
         Map<String, String> unexpected = new LinkedHashMap<>();
         for (Made made : all(document)) {
             for (Map.Entry<String, Made> slip : made.slips().entrySet()) {

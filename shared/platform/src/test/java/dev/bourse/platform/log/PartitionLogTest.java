@@ -99,17 +99,17 @@ class PartitionLogTest {
     @Test
     void aFullLogRejectsEntriesUntilItIsTrimmed() {
         log.open(EPOCH);
-        long most = bytes(1, 2);
-        assertThat(log.append(EPOCH, entries(1, 3), most, REFUSE)).isEqualTo(new AppendResult(FULL, 2, most));
+        long max = bytes(1, 2);
+        assertThat(log.append(EPOCH, entries(1, 3), max, REFUSE)).isEqualTo(new AppendResult(FULL, 2, max));
         log.trim(1);
-        assertThat(log.append(EPOCH, entries(3, 3), most, REFUSE))
+        assertThat(log.append(EPOCH, entries(3, 3), max, REFUSE))
                 .as("there is no mark yet, so the next owner needs all entries")
-                .isEqualTo(new AppendResult(FULL, 2, most));
+                .isEqualTo(new AppendResult(FULL, 2, max));
 
         log.mark(EPOCH, new LogMark(1, new byte[0]));
         log.trim(2);
 
-        assertThat(log.append(EPOCH, entries(3, 3), most, REFUSE).outcome()).isEqualTo(APPENDED);
+        assertThat(log.append(EPOCH, entries(3, 3), max, REFUSE).outcome()).isEqualTo(APPENDED);
         assertThat(log.read(0, PLENTY)).isEqualTo(new LogSlice(2, 3, entries(2, 3)));
         assertThat(log.read(0, PLENTY).missing(0)).isEqualTo(1);
         assertThat(log.read(1, PLENTY).missing(1)).isZero();

@@ -112,8 +112,8 @@ final class RotatingFileTest {
         }
     }
 
-    private static RotatingFile file(Path file, long mostBytes, int kept) throws IOException {
-        return new RotatingFile(file, mostBytes, kept, () -> {});
+    private static RotatingFile file(Path file, long maxBytes, int kept) throws IOException {
+        return new RotatingFile(file, maxBytes, kept, () -> {});
     }
 
     private static void add(RotatingFile log, String... lines) {

@@ -39,7 +39,7 @@ public final class ExchangeFeed implements Feed {
     /** Time to wait for further partitions, so that reading goes back once for all of them. */
     private static final long GATHER_MILLIS = 100;
 
-    private static final int MOST_GATHERINGS = 10;
+    private static final int MAX_GATHERINGS = 10;
 
     private static final int TURN = 16_384;
 
@@ -187,7 +187,7 @@ public final class ExchangeFeed implements Feed {
 
     private void gather(FeedContext active, int before, int times) {
         active.node().vertx().setTimer(GATHER_MILLIS, timer -> {
-            if (joining.size() > before && times < MOST_GATHERINGS) {
+            if (joining.size() > before && times < MAX_GATHERINGS) {
                 gather(active, joining.size(), times + 1);
             } else {
                 join();

@@ -41,7 +41,7 @@ public final class FileFeed implements Feed {
      */
     private static final long GATHER_MILLIS = 100;
 
-    private static final int MOST_GATHERINGS = 10;
+    private static final int MAX_GATHERINGS = 10;
     private static final Logger LOG = LoggerFactory.getLogger(FileFeed.class);
 
     private final List<FileReplay> replays = new CopyOnWriteArrayList<>();
@@ -158,7 +158,7 @@ public final class FileFeed implements Feed {
     private void gather(FeedContext active, FileReplay replay, int before, int times) {
         active.node().vertx().setTimer(GATHER_MILLIS, timer -> {
             int partitions = replay.partitions();
-            if (partitions > before && times < MOST_GATHERINGS) {
+            if (partitions > before && times < MAX_GATHERINGS) {
                 gather(active, replay, partitions, times + 1);
             } else {
                 gathering = null;

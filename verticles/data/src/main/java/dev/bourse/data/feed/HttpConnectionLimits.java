@@ -12,20 +12,20 @@ import java.util.Map;
  */
 final class HttpConnectionLimits {
     private final Node node;
-    private final int most;
+    private final int max;
     private final long limitMillis;
     private final long timer;
     private final Map<HttpConnection, Long> since = new HashMap<>();
 
-    HttpConnectionLimits(Node node, int most, long limitMillis) {
+    HttpConnectionLimits(Node node, int max, long limitMillis) {
         this.node = node;
-        this.most = most;
+        this.max = max;
         this.limitMillis = limitMillis;
         this.timer = node.vertx().setPeriodic(Math.max(10, limitMillis / 4), check -> closeSlow());
     }
 
     void connected(HttpConnection connection) {
-        if (since.size() >= most) {
+        if (since.size() >= max) {
             connection.close();
             return;
         }

@@ -21,8 +21,8 @@ public final class HttpFeed extends LiveFeed {
     private final PendingRequests pendingRequests = new PendingRequests();
     private HostPort address = ADDRESS;
     private Tokens tokens = Tokens.parse("");
-    private int mostBytes;
-    private int mostConnections;
+    private int maxBytes;
+    private int maxConnections;
     private long requestMillis;
     private long roomMillis;
     private @Nullable HttpServer server;
@@ -37,8 +37,8 @@ public final class HttpFeed extends LiveFeed {
     public void configure(Settings settings) {
         address = settings.address("data.http.address", ADDRESS);
         tokens = NetworkFeeds.tokens(settings, "data.http.tokens", "data.http.address", address);
-        mostBytes = settings.integer("data.http.most-bytes", 1 << 20, 1 << 10, 1 << 26);
-        mostConnections = settings.integer("data.http.connections", 64, 1, 10_000);
+        maxBytes = settings.integer("data.http.most-bytes", 1 << 20, 1 << 10, 1 << 26);
+        maxConnections = settings.integer("data.http.connections", 64, 1, 10_000);
         requestMillis = settings.duration(
                         "data.http.request-timeout",
                         Duration.ofSeconds(15),
@@ -57,8 +57,7 @@ public final class HttpFeed extends LiveFeed {
         HttpServerOptions options =
                 HttpListener.bounded(address).setHttp2ClearTextEnabled(false).setIdleTimeout(0);
         HttpServer listening = feedContext.node().vertx().createHttpServer(options);
-        HttpConnectionLimits activeLimits =
-                new HttpConnectionLimits(feedContext.node(), mostConnections, requestMillis);
+        HttpConnectionLimits activeLimits = new HttpConnectionLimits(feedContext.node(), maxConnections, requestMillis);
         server = listening;
         limits = activeLimits;
         return listening
@@ -106,6 +105,6 @@ public final class HttpFeed extends LiveFeed {
     private void requested(HttpServerRequest request, VendorRecordHandler records, HttpConnectionLimits activeLimits) {
         activeLimits.begun(request.connection());
         request.response().endHandler(done -> activeLimits.ended(request.connection()));
-        new TickPost(this, request, records, tokens, mostBytes, roomMillis).begin();
+        new HttpTickRequest(this, request, records, tokens, maxBytes, roomMillis).begin();
     }
 }

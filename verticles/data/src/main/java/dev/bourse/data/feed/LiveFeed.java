@@ -34,11 +34,11 @@ abstract class LiveFeed implements Feed {
     /** Maximum time that a tick may be ahead of the clock. */
     static final long AHEAD_MILLIS = 60_000;
 
-    private static final int MOST_VENDORS = 1_000;
+    private static final int MAX_VENDORS = 1_000;
 
     private final Backoff storePauses =
             new Backoff(Duration.ofMillis(200), Duration.ofSeconds(1), ThreadLocalRandom.current());
-    private final Vendors vendors = new Vendors(MOST_VENDORS);
+    private final Vendors vendors = new Vendors(MAX_VENDORS);
     private final Set<Runnable> waiting = new HashSet<>();
     private final Set<Vendor> storing = new HashSet<>();
     private RecordCounters counters = new RecordCounters(RejectionListener.NONE);

@@ -39,7 +39,7 @@ public final class PollFeed extends LiveFeed {
     private Duration interval = Duration.ZERO;
     private Backoff pauses = new Backoff(interval, interval, ThreadLocalRandom.current());
     private Duration timeout = Duration.ZERO;
-    private int mostBytes;
+    private int maxBytes;
     private boolean stopped;
     private boolean polling;
     /** Number of the newest polling loop. Earlier ones end. */
@@ -68,7 +68,7 @@ public final class PollFeed extends LiveFeed {
         pauses = new Backoff(interval.multipliedBy(2), longestPause, ThreadLocalRandom.current());
         timeout = settings.duration(
                 "data.poll.timeout", Duration.ofSeconds(10), Duration.ofMillis(10), Duration.ofMinutes(10));
-        mostBytes = settings.integer("data.poll.most-bytes", 1 << 24, 1 << 10, 1 << 28);
+        maxBytes = settings.integer("data.poll.most-bytes", 1 << 24, 1 << 10, 1 << 28);
     }
 
     @Override
@@ -191,7 +191,7 @@ public final class PollFeed extends LiveFeed {
         if (response.statusCode() != 200) {
             return Future.failedFuture("the vendor answered with status " + response.statusCode());
         }
-        return LimitedBody.of(response, mostBytes).onSuccess(body -> {
+        return LimitedBody.of(response, maxBytes).onSuccess(body -> {
             entityTag = response.getHeader("etag");
             lastModified = response.getHeader("last-modified");
         });

@@ -24,7 +24,7 @@ public final class RegistryInstruments implements InstrumentDirectory {
 
     private final InstrumentRegistry registry;
     private volatile boolean adding;
-    private volatile int most;
+    private volatile int max;
     private final Counter failures;
     private volatile int version;
     private final AtomicBoolean retrying = new AtomicBoolean();
@@ -35,13 +35,13 @@ public final class RegistryInstruments implements InstrumentDirectory {
 
     /**
      * @param adding whether unknown symbols are added
-     * @param most number of instruments from which no symbol is added
+     * @param max number of instruments from which no symbol is added
      * @param failures counts symbols that could not be added
      */
-    public RegistryInstruments(InstrumentRegistry registry, boolean adding, int most, Counter failures) {
+    public RegistryInstruments(InstrumentRegistry registry, boolean adding, int max, Counter failures) {
         this.registry = registry;
         this.adding = adding;
-        this.most = most;
+        this.max = max;
         this.failures = failures;
     }
 
@@ -51,9 +51,9 @@ public final class RegistryInstruments implements InstrumentDirectory {
     }
 
     /** Changes whether unknown symbols are added, and up to which number of instruments. */
-    public void limit(boolean addUnknown, int mostInstruments) {
+    public void limit(boolean addUnknown, int maxInstruments) {
         adding = addUnknown;
-        most = mostInstruments;
+        max = maxInstruments;
     }
 
     @Override
@@ -117,7 +117,7 @@ public final class RegistryInstruments implements InstrumentDirectory {
 
     /** Whether an unknown symbol may be added. */
     public boolean mayAdd() {
-        return adding && registry.universe().size() < most;
+        return adding && registry.universe().size() < max;
     }
 
     @Override

@@ -29,7 +29,7 @@ public final class TcpFeed extends LiveFeed {
     private final Map<String, TcpConnection> byVendor = new HashMap<>();
     private HostPort address = ADDRESS;
     private Tokens tokens = Tokens.parse("");
-    private int mostConnections;
+    private int maxConnections;
     private int longestLine;
     private long idleMillis;
     private long lineMillis;
@@ -46,7 +46,7 @@ public final class TcpFeed extends LiveFeed {
     public void configure(Settings settings) {
         address = settings.address("data.tcp.address", ADDRESS);
         tokens = NetworkFeeds.tokens(settings, "data.tcp.tokens", "data.tcp.address", address);
-        mostConnections = settings.integer("data.tcp.connections", 64, 1, 10_000);
+        maxConnections = settings.integer("data.tcp.connections", 64, 1, 10_000);
         longestLine = settings.integer("data.tcp.longest-line", 256, 64, 65_536);
         idleMillis = timeout(settings, "data.tcp.idle-timeout", Duration.ofSeconds(60));
         lineMillis = timeout(settings, "data.tcp.line-timeout", Duration.ofSeconds(5));
@@ -128,8 +128,8 @@ public final class TcpFeed extends LiveFeed {
 
     private void connected(NetSocket socket) {
         VendorRecordHandler handler = records;
-        if (handler == null || connections.size() >= mostConnections) {
-            socket.end(Buffer.buffer("ERROR connections the limit of " + mostConnections + " is reached\n"));
+        if (handler == null || connections.size() >= maxConnections) {
+            socket.end(Buffer.buffer("ERROR connections the limit of " + maxConnections + " is reached\n"));
             return;
         }
         connections.add(new TcpConnection(this, socket, handler));

@@ -24,9 +24,9 @@ import java.util.function.ObjIntConsumer;
  */
 final class TickForwarder {
     /** Maximum number of ticks of a vendor that wait for one partition. Then the vendor has to wait. */
-    private static final int MOST_WAITING = 8_192;
+    private static final int MAX_WAITING = 8_192;
 
-    private static final int MOST_IN_MESSAGE = 4_096;
+    private static final int MAX_IN_MESSAGE = 4_096;
     private static final long ANSWER_MILLIS = 30_000;
     private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
@@ -79,7 +79,7 @@ final class TickForwarder {
     /** Adds a tick. Returns false if too many are waiting. */
     boolean offer(Vendor vendor, int partition, Tick tick, Runnable whenLate) {
         Channel channel = channels.computeIfAbsent(key(vendor, partition), key -> new Channel(vendor, partition));
-        if (channel.waiting.size() >= MOST_WAITING) {
+        if (channel.waiting.size() >= MAX_WAITING) {
             return false;
         }
         channel.waiting.add(new Waiting(tick, whenLate));
@@ -104,7 +104,7 @@ final class TickForwarder {
             return;
         }
         List<Waiting> ticks = new ArrayList<>();
-        while (!channel.waiting.isEmpty() && ticks.size() < MOST_IN_MESSAGE) {
+        while (!channel.waiting.isEmpty() && ticks.size() < MAX_IN_MESSAGE) {
             ticks.add(channel.waiting.remove());
         }
         send(channel, ticks);

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  */
 final class VenueClient {
     /** The whole book of a large market has some megabytes. */
-    private static final int MOST_BYTES = 32 << 20;
+    private static final int MAX_BYTES = 32 << 20;
 
     /** Requests that may be sent at once after a quiet time. */
     private static final int BURST = 8;
@@ -75,9 +75,9 @@ final class VenueClient {
         this.http = node.vertx().createHttpClient();
         this.sockets = node.vertx()
                 .createWebSocketClient(new WebSocketClientOptions()
-                        .setMaxConnections(2 * VenueFeed.MOST_MARKETS)
-                        .setMaxFrameSize(MOST_BYTES)
-                        .setMaxMessageSize(MOST_BYTES));
+                        .setMaxConnections(2 * VenueFeed.MAX_MARKETS)
+                        .setMaxFrameSize(MAX_BYTES)
+                        .setMaxMessageSize(MAX_BYTES));
     }
 
     /** The message of a network failure can be a mere host name. */
@@ -131,7 +131,7 @@ final class VenueClient {
         if (seconds != null && seconds.matches("\\d{1,6}")) {
             bannedUntilMillis = node.clock().millis() + 1_000 * Long.parseLong(seconds);
         }
-        return LimitedBody.of(response, MOST_BYTES)
+        return LimitedBody.of(response, MAX_BYTES)
                 .map(Buffer::buffer)
                 .compose(body -> response.statusCode() == 200
                         ? Future.succeededFuture(body)

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 final class VenueFeed implements Feed {
     /** Each market has a connection, and venues limit those of one address. */
-    static final int MOST_MARKETS = 50;
+    static final int MAX_MARKETS = 50;
 
     private static final Logger LOG = LoggerFactory.getLogger(VenueFeed.class);
     private static final long START_SECONDS = 2;
@@ -68,14 +68,14 @@ final class VenueFeed implements Feed {
     public void configure(Settings settings) {
         options = VenueClient.Options.from(settings, venue.profile());
         symbols = Feeds.markets(settings, name());
-        if (symbols.size() > MOST_MARKETS || !symbols.stream().allMatch(SYMBOL.asMatchPredicate())) {
+        if (symbols.size() > MAX_MARKETS || !symbols.stream().allMatch(SYMBOL.asMatchPredicate())) {
             settings.fault(
                     Feeds.SETTING,
                     "'%s:%s' is not allowed, allowed are 1 to %s symbols with + between them, such as %s:%s"
                             .formatted(
                                     name(),
                                     String.join("+", symbols),
-                                    MOST_MARKETS,
+                                    MAX_MARKETS,
                                     name(),
                                     venue.profile().example()));
         }

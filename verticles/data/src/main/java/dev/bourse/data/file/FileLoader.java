@@ -39,7 +39,7 @@ final class FileLoader implements AutoCloseable {
     private static final int DATABASE_THREADS = 1;
 
     private final ReadHints hints;
-    private final long mostTicks;
+    private final long maxTicks;
     private final LocalInstruments symbols;
     private final RowLedger ledger;
     private final Overlaps overlaps = new Overlaps();
@@ -50,7 +50,7 @@ final class FileLoader implements AutoCloseable {
     /** @param symbols numbers the symbols. Its decimals have no meaning */
     FileLoader(FileOptions options, LocalInstruments symbols, RowLedger ledger, Consumer<FileTick> sink) {
         this.hints = options.hints();
-        this.mostTicks = options.mostTicks();
+        this.maxTicks = options.maxTicks();
         this.symbols = symbols;
         this.ledger = ledger;
         this.sink = tick -> {
@@ -83,7 +83,7 @@ final class FileLoader implements AutoCloseable {
     }
 
     private boolean wantsMore() {
-        return ticks < mostTicks;
+        return ticks < maxTicks;
     }
 
     private RowSource rowsOf(SourceFile file) throws IOException, SQLException {

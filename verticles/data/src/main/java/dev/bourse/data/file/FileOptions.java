@@ -21,9 +21,9 @@ import java.util.function.Function;
  *
  * @param priceDecimals decimals of all prices, empty for those that each instrument needs
  * @param sizeDecimals decimals of all sizes, in the same way
- * @param mostTicks number of ticks after which the rest of the files is left out
+ * @param maxTicks number of ticks after which the rest of the files is left out
  */
-public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalInt sizeDecimals, long mostTicks) {
+public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalInt sizeDecimals, long maxTicks) {
     /** The beginning of the keys of the settings. */
     public static final String PREFIX = "data.file.";
 

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Overlaps {
     /** Bounds the memory. Further files are compared with these only. */
-    private static final int MOST_SPANS = 200_000;
+    private static final int MAX_SPANS = 200_000;
 
     /** With fewer, the shortest one can be a gap, such as a weekend. */
-    private static final int LEAST_STEPS = 4;
+    private static final int MIN_STEPS = 4;
 
     private static final long DAY = Duration.ofDays(1).toNanos();
 
@@ -69,7 +69,7 @@ final class Overlaps {
                             other.file + " has " + symbols.apply(symbol) + " at the same time, " + conflict.get());
                 }
             }
-            if (kept++ < MOST_SPANS) {
+            if (kept++ < MAX_SPANS) {
                 others.add(span);
             }
         }
@@ -134,14 +134,14 @@ final class Overlaps {
 
         /** The last moment of the last bar, as far as the file shows it. A single bar at midnight is that of a day. */
         private long end() {
-            boolean hasLength = steps >= LEAST_STEPS || (steps == 0 && first % DAY == 0);
+            boolean hasLength = steps >= MIN_STEPS || (steps == 0 && first % DAY == 0);
             return content.kind().equals(FileContent.BARS) && hasLength ? last + Math.min(shortestStep, DAY) - 1 : last;
         }
 
         /** Days and months differ in length, but not by half. */
         private boolean hasLongerBarsThan(Span other) {
             return content.kind().equals(FileContent.BARS)
-                    && steps >= LEAST_STEPS
+                    && steps >= MIN_STEPS
                     && shortestStep / 3 * 2 > other.shortestStep;
         }
     }

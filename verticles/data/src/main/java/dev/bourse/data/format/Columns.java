@@ -4,9 +4,9 @@ import dev.bourse.data.record.ByteSearch;
 
 /** Positions of the comma-separated columns in the bytes of a line. Reused for each line by one thread. */
 final class Columns {
-    private static final int MOST = 64;
+    private static final int MAX = 64;
 
-    private final int[] commas = new int[MOST + 1];
+    private final int[] commas = new int[MAX + 1];
     private int count;
 
     /** Finds the columns of {@code bytes[from, to)}. All columns from the 64th on count as one. */
@@ -15,7 +15,7 @@ final class Columns {
         int found = 0;
         for (int at = from; at < to; at += Long.SIZE) {
             for (long marks = ByteSearch.places(bytes, at, Math.min(to, at + Long.SIZE), ',');
-                    marks != 0 && found < MOST - 1;
+                    marks != 0 && found < MAX - 1;
                     marks &= marks - 1) {
                 commas[++found] = at + Long.numberOfTrailingZeros(marks);
             }

@@ -24,7 +24,7 @@ final class ItchMessages {
     private static final long DAY_NANOS = 86_400_000_000_000L;
 
     /** 8 million open orders take about 300 MB. */
-    private static final int MOST_ORDERS = 1 << 23;
+    private static final int MAX_ORDERS = 1 << 23;
 
     private final SymbolCache symbols;
     private final ItchOrders orders;
@@ -38,7 +38,7 @@ final class ItchMessages {
 
     ItchMessages(SymbolCache symbols, long midnight) {
         this.symbols = symbols;
-        this.orders = new ItchOrders(MOST_ORDERS);
+        this.orders = new ItchOrders(MAX_ORDERS);
         this.midnight = midnight;
     }
 

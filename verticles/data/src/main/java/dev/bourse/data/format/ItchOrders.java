@@ -8,16 +8,16 @@ import org.jspecify.annotations.Nullable;
  * open addressing, up to a maximum number. Used by one thread.
  */
 final class ItchOrders {
-    private final int most;
+    private final int max;
     private long[] references;
     private long[] prices;
     private @Nullable Instrument[] instruments;
     private int[] remaining;
     private int size;
 
-    /** @param most maximum number of orders */
-    ItchOrders(int most) {
-        this.most = most;
+    /** @param max maximum number of orders */
+    ItchOrders(int max) {
+        this.max = max;
         allocate(1024);
     }
 
@@ -27,7 +27,7 @@ final class ItchOrders {
 
     /** Adds or replaces an order. Returns false if the table is full. */
     boolean add(long reference, Instrument instrument, long price, int quantity) {
-        if (size >= most) {
+        if (size >= max) {
             return false;
         }
         if (size * 2 >= references.length) {

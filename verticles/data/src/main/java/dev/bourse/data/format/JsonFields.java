@@ -8,7 +8,7 @@ import java.util.Arrays;
  * only brackets and strings are checked. Reused for each object by one thread.
  */
 public final class JsonFields {
-    private static final int MOST = 32;
+    private static final int MAX = 32;
     private static final int DEEPEST = 63;
 
     /** The result of a scan. */
@@ -20,7 +20,7 @@ public final class JsonFields {
         MALFORMED
     }
 
-    private final int[] positions = new int[MOST * 4];
+    private final int[] positions = new int[MAX * 4];
     private byte[] bytes = {};
     private int count;
     private int at;
@@ -108,7 +108,7 @@ public final class JsonFields {
 
     private Result member() {
         int quote = next();
-        if (quote != '"' || count == MOST) {
+        if (quote != '"' || count == MAX) {
             return quote < 0 ? Result.TRUNCATED : Result.MALFORMED;
         }
         int nameStart = at + 1;

@@ -13,7 +13,7 @@ import java.util.Set;
 public final class GeneratedUniverse {
     private static final long SEED = 20_26;
     private static final int PRICE_DECIMALS = 2;
-    private static final int MOST = 400_000;
+    private static final int MAX = 400_000;
 
     private GeneratedUniverse() {}
 
@@ -23,8 +23,8 @@ public final class GeneratedUniverse {
      * @throws IllegalArgumentException unless {@code count} is 0 to 400,000
      */
     public static List<InstrumentDraft> instruments(int count) {
-        if (count < 0 || count > MOST) {
-            throw new IllegalArgumentException("instruments: '" + count + "' is not allowed, allowed is 0 to " + MOST);
+        if (count < 0 || count > MAX) {
+            throw new IllegalArgumentException("instruments: '" + count + "' is not allowed, allowed is 0 to " + MAX);
         }
         List<InstrumentDraft> made = new ArrayList<>(count);
         Set<String> taken = HashSet.newHashSet(count);

@@ -56,11 +56,11 @@ public final class GeneratorCursor {
     /**
      * Offers the ticks up to and including a time, oldest first, until the target refuses one.
      *
-     * @param most approximate maximum number of ticks
+     * @param max approximate maximum number of ticks
      * @return whether all ticks up to {@code until} were accepted
      */
-    public boolean advance(long until, int most, TickTarget target) {
-        int left = most;
+    public boolean advance(long until, int max, TickTarget target) {
+        int left = max;
         while (!entries.isEmpty()) {
             if (next == entries.size()) {
                 next = 0;

@@ -8,7 +8,7 @@ import java.util.Map;
 /** Refuses a file if the course of a column in its first rows contradicts what the column's name suggests. */
 final class ColumnTrends {
     /** Random sizes go the same way so many times in one of 180,000 files. */
-    private static final int LEAST_STEPS = 8;
+    private static final int MIN_STEPS = 8;
 
     private ColumnTrends() {}
 
@@ -16,7 +16,7 @@ final class ColumnTrends {
     static void check(Layout layout, List<Row> rows) {
         if (layout.maySumSizes()) {
             List<Boolean> rises = changes(layout, rows, layout.column(ColumnRole.SIZE));
-            if (rises.size() >= LEAST_STEPS && rises.stream().distinct().count() == 1) {
+            if (rises.size() >= MIN_STEPS && rises.stream().distinct().count() == 1) {
                 String name = layout.name(ColumnRole.SIZE);
                 throw new IllegalArgumentException("'" + name + "' goes one way only, so it can be the volume of the"
                         + " day so far or the size of a trade. Choose with --columns size= or --columns size=" + name);

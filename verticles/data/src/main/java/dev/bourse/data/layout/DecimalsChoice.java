@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  */
 final class DecimalsChoice {
     /** The most decimals with which a value can be written. */
-    static final int MOST_WRITTEN = 40;
+    static final int MAX_WRITTEN = 40;
 
     private static final long FLOAT_UNITS = Decimals.power(15);
     private static final int FLOAT_DECIMALS = 10;
@@ -41,24 +41,24 @@ final class DecimalsChoice {
             .toArray();
 
     /** By how many the values that fit change from one number of decimals to the next. */
-    private final long[] fitting = new long[MOST_WRITTEN + 2];
+    private final long[] fitting = new long[MAX_WRITTEN + 2];
 
     private int written;
     private int needed;
-    private int allowed = MOST_WRITTEN;
+    private int allowed = MAX_WRITTEN;
 
     /** Takes a value with the decimals that it is written with. */
     void add(long units, int decimals) {
-        int least = decimals;
-        for (long rest = units; least > 0 && rest % 10 == 0; rest /= 10) {
-            least--;
+        int min = decimals;
+        for (long rest = units; min > 0 && rest % 10 == 0; rest /= 10) {
+            min--;
         }
-        int most = units == 0 ? MOST_WRITTEN : Math.min(MOST_WRITTEN, decimals + roomForZeros(Math.abs(units)));
-        fitting[isFloat(units, decimals) ? leastOfFloat(units, decimals) : least]++;
-        fitting[most + 1]--;
+        int max = units == 0 ? MAX_WRITTEN : Math.min(MAX_WRITTEN, decimals + roomForZeros(Math.abs(units)));
+        fitting[isFloat(units, decimals) ? leastOfFloat(units, decimals) : min]++;
+        fitting[max + 1]--;
         written = Math.max(written, decimals);
-        needed = Math.max(needed, least);
-        allowed = Math.min(allowed, most);
+        needed = Math.max(needed, min);
+        allowed = Math.min(allowed, max);
     }
 
     /** The decimals for all values so far. */

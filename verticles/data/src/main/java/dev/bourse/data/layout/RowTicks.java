@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Makes the ticks of the rows of one layout, without their time and symbol. Used by one thread. */
 final class RowTicks {
     /** A split, a quote and a bar. */
-    private static final int MOST_TICKS = 7;
+    private static final int MAX_TICKS = 7;
 
     /** A ratio with so many decimals can be a rounded fraction. */
     private static final int ROUNDED_DECIMALS = 6;
@@ -28,21 +28,21 @@ final class RowTicks {
     private static final byte[] UNDEFINED = Long.toString(Long.MAX_VALUE).getBytes(StandardCharsets.US_ASCII);
 
     private static final int RATIO_DECIMALS = 12;
-    private static final int MOST_OLD_SHARES = 1_000;
+    private static final int MAX_OLD_SHARES = 1_000;
     private static final Pattern RATIO =
             Pattern.compile("(\\d{1,6}(?:\\.\\d{1,20})?)(?: ?(?:[:/]|-?for-?) ?([1-9]\\d{0,5}))?");
 
     private final Layout layout;
     private final NumberText numbers;
-    private final Words words;
+    private final CodedColumns codes;
     private final FileTick[] ticks =
-            Stream.generate(FileTick::new).limit(MOST_TICKS).toArray(FileTick[]::new);
+            Stream.generate(FileTick::new).limit(MAX_TICKS).toArray(FileTick[]::new);
     private int count;
 
     RowTicks(Layout layout, NumberText numbers, Consumer<String> notes) {
         this.layout = layout;
         this.numbers = numbers;
-        this.words = new Words(layout, notes);
+        this.codes = new CodedColumns(layout, notes);
     }
 
     /** The number of ticks of the last accepted row. */
@@ -57,12 +57,12 @@ final class RowTicks {
     /** @throws InvalidRow if the row is rejected */
     RecordVerdict read(Row row) {
         count = 0;
-        int kind = layout.isBook() ? Words.BOOK : words.kind(row);
+        int kind = layout.isBook() ? CodedColumns.BOOK : codes.kind(row);
         if (kind < 0) {
-            return kind == Words.BOOK ? quoteOfBook(row) : RecordVerdict.REFERENCE;
+            return kind == CodedColumns.BOOK ? quoteOfBook(row) : RecordVerdict.REFERENCE;
         }
         check(row);
-        if (words.isBroken(row)) {
+        if (codes.isBroken(row)) {
             return RecordVerdict.BROKEN_TRADE;
         }
         if (has(row, ColumnRole.SPLIT)) {
@@ -83,7 +83,7 @@ final class RowTicks {
     /** Beside a quote, a price of 0 without a size means that there was no trade. */
     private boolean hasNewTrade(Row row) {
         return has(row, ColumnRole.PRICE)
-                && !words.repeatsTrade(row)
+                && !codes.repeatsTrade(row)
                 && (units(row, ColumnRole.PRICE, true) != 0
                         || (has(row, ColumnRole.SIZE) && units(row, ColumnRole.SIZE, false) != 0));
     }
@@ -105,13 +105,13 @@ final class RowTicks {
                     ? new InvalidRow(RecordVerdict.TRUNCATED, "the row has fewer than " + columns + " values")
                     : new InvalidRow(RecordVerdict.MALFORMED, "the row has more than " + columns + " values");
         }
-        if (words.isSet(row, ColumnRole.SUSPICIOUS)) {
+        if (codes.isSet(row, ColumnRole.SUSPICIOUS)) {
             throw new InvalidRow(RecordVerdict.SUSPICIOUS, "the vendor marks the row as suspicious");
         }
     }
 
     private void trade(Row row, int kind) {
-        long id = words.id(row);
+        long id = codes.id(row);
         if (kind == TickFlags.CANCEL && id != FileTick.NO_ID) {
             next(kind).id = id;
             return;
@@ -119,7 +119,7 @@ final class RowTicks {
         for (int index = count - 1; index >= 0 && TickFlags.isQuote(ticks[index].flags); index--) {
             ticks[index].id = id;
         }
-        FileTick tick = priced(row, ColumnRole.PRICE, TickFlags.isQuote(kind) ? kind : kind | words.flags(row));
+        FileTick tick = priced(row, ColumnRole.PRICE, TickFlags.isQuote(kind) ? kind : kind | codes.flags(row));
         tick.id = id;
         if (layout.has(ColumnRole.SIGNED_SIZE)) {
             size(row, ColumnRole.SIGNED_SIZE, tick);
@@ -204,14 +204,14 @@ final class RowTicks {
             tick.price = after / common;
             tick.size = before / common;
             // With an id, a split counts once if two files overlap.
-            tick.id = -MOST_TICKS;
+            tick.id = -MAX_TICKS;
         }
     }
 
     /** 3 for 0.333333, and 100 for 0.33. */
     private static long denominator(BigDecimal ratio) {
         int decimals = Math.min(ratio.scale(), RATIO_DECIMALS);
-        for (int old = 1; decimals >= ROUNDED_DECIMALS && old <= MOST_OLD_SHARES; old++) {
+        for (int old = 1; decimals >= ROUNDED_DECIMALS && old <= MAX_OLD_SHARES; old++) {
             BigDecimal fraction = numerator(ratio, old).divide(BigDecimal.valueOf(old), decimals, RoundingMode.HALF_UP);
             if (fraction.compareTo(ratio.setScale(decimals, RoundingMode.HALF_UP)) == 0) {
                 return old;
@@ -250,7 +250,7 @@ final class RowTicks {
         long units = layout.has(role) ? numbers.read(row, layout.column(role)) : Digits.NOT_A_NUMBER;
         if (Digits.isFault(units)
                 || Math.abs(units) > Instrument.MAX_PRICE
-                || decimals(role) > DecimalsChoice.MOST_WRITTEN) {
+                || decimals(role) > DecimalsChoice.MAX_WRITTEN) {
             throw new InvalidRow(
                     isPrice ? Digits.ofPrice(units) : Digits.ofSize(units),
                     role + ": '" + row.text(layout.column(role))
@@ -277,6 +277,6 @@ final class RowTicks {
     }
 
     private boolean has(Row row, ColumnRole role) {
-        return !Words.isNull(row, layout.column(role));
+        return !CodedColumns.isNull(row, layout.column(role));
     }
 }

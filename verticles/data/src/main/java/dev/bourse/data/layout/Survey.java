@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  */
 public final class Survey {
     private static final int SAMPLE = 200;
-    private static final int MOST_UNUSABLE = 100_000;
-    private static final int MOST_LAYOUTS = 1_000;
+    private static final int MAX_UNUSABLE = 100_000;
+    private static final int MAX_LAYOUTS = 1_000;
     private static final List<ColumnRole> NUMBERS =
             Stream.concat(ColumnRole.PRICES.stream(), ColumnRole.SIZES.stream()).toList();
 
@@ -48,7 +48,7 @@ public final class Survey {
     public boolean add(Row row) {
         Layout layout = layoutOf(row);
         if (!layout.isUsable()) {
-            return ++unusable < MOST_UNUSABLE;
+            return ++unusable < MAX_UNUSABLE;
         }
         for (ColumnRole role : List.of(ColumnRole.DATE, ColumnRole.TIME)) {
             String text = row.text(layout.column(role));
@@ -128,9 +128,8 @@ public final class Survey {
 
     /** The rows of a table have one layout. Messages in JSON have one for each list of names. */
     Layout layoutOf(Row row) {
-        if (layouts.size() > MOST_LAYOUTS) {
-            throw new IllegalArgumentException(
-                    "the rows have more than " + MOST_LAYOUTS + " different lists of fields");
+        if (layouts.size() > MAX_LAYOUTS) {
+            throw new IllegalArgumentException("the rows have more than " + MAX_LAYOUTS + " different lists of fields");
         }
         return layouts.computeIfAbsent(row.names(), names -> new Layout(file, row, hints.columns()));
     }

@@ -12,16 +12,16 @@ public final class AppendDelay {
     private static final int TIMES = 20;
 
     /** Shorter delays are not worth a timer. */
-    private static final long LEAST_MILLIS = 2;
+    private static final long MIN_MILLIS = 2;
 
     /** Maximum delay, which adds to the latency of a tick. */
-    private static final long MOST_MILLIS = 200;
+    private static final long MAX_MILLIS = 200;
 
     private AppendDelay() {}
 
     /** The delay in milliseconds after an append of this duration, 0 for none. */
     public static long delayMillis(long tookNanos) {
         long millis = TimeUnit.NANOSECONDS.toMillis(TIMES * tookNanos);
-        return millis < LEAST_MILLIS ? 0 : Math.min(millis, MOST_MILLIS);
+        return millis < MIN_MILLIS ? 0 : Math.min(millis, MAX_MILLIS);
     }
 }

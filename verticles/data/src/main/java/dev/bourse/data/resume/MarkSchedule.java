@@ -9,21 +9,21 @@ public final class MarkSchedule {
     private static final long NANOS = 1_000_000_000L;
     private static final int SHARE = 8;
 
-    private final long mostBytes;
+    private final long maxBytes;
     private int batches;
     private long bytes;
     private long lastNanos;
 
     /** @param logBytes capacity of the log in bytes */
     public MarkSchedule(long logBytes) {
-        mostBytes = logBytes / SHARE;
+        maxBytes = logBytes / SHARE;
     }
 
     /** Counts a batch with this size. Returns whether to write a mark with it. */
     public boolean due(long nowNanos, int batchBytes) {
         batches++;
         bytes += batchBytes;
-        if (batches < BATCHES && bytes < mostBytes && nowNanos - lastNanos < NANOS) {
+        if (batches < BATCHES && bytes < maxBytes && nowNanos - lastNanos < NANOS) {
             return false;
         }
         batches = 0;

@@ -27,7 +27,7 @@ public record PartitionNote(long watermark, Map<String, FeedPosition> positions)
 
     /** The binary form: version, watermark, then the feeds with their marks. */
     public byte[] toBytes() {
-        ByteBuffer out = ByteBuffer.allocate(mostBytes());
+        ByteBuffer out = ByteBuffer.allocate(maxBytes());
         out.put(VERSION).putLong(watermark).putShort((short) positions.size());
         positions.forEach((feed, position) -> {
             text(out, feed);
@@ -40,18 +40,18 @@ public record PartitionNote(long watermark, Map<String, FeedPosition> positions)
         return Arrays.copyOf(out.array(), out.position());
     }
 
-    private int mostBytes() {
-        int most = 1 + Long.BYTES + Short.BYTES;
+    private int maxBytes() {
+        int max = 1 + Long.BYTES + Short.BYTES;
         for (Map.Entry<String, FeedPosition> feed : positions.entrySet()) {
-            most += mostBytes(feed.getKey()) + Integer.BYTES;
+            max += maxBytes(feed.getKey()) + Integer.BYTES;
             for (String name : feed.getValue().marks().keySet()) {
-                most += mostBytes(name) + Long.BYTES;
+                max += maxBytes(name) + Long.BYTES;
             }
         }
-        return most;
+        return max;
     }
 
-    private static int mostBytes(String text) {
+    private static int maxBytes(String text) {
         return Short.BYTES + 3 * text.length();
     }
 

@@ -6,11 +6,11 @@ import java.util.ArrayDeque;
 /**
  * Decides which batches in the log of a partition are also published. The receiver reads the others from the log, after
  * the next published batch has shown it the gap. The window limits the unacknowledged batches to a number, and to about
- * {@value #MOST_ROWS} ticks. Used by one thread.
+ * {@value #MAX_ROWS} ticks. Used by one thread.
  */
 public final class PublishWindow {
     /** About half a megabyte per partition. The last batch may exceed it. */
-    static final int MOST_ROWS = 16_384;
+    static final int MAX_ROWS = 16_384;
 
     private record Published(long sequence, int rows) {}
 
@@ -98,7 +98,7 @@ public final class PublishWindow {
     }
 
     private boolean publishNewest() {
-        boolean now = attached && newest > published && inFlight() < capacity && rows < MOST_ROWS;
+        boolean now = attached && newest > published && inFlight() < capacity && rows < MAX_ROWS;
         if (now) {
             published = newest;
             unacknowledged.add(new Published(newest, newestRows));

@@ -143,8 +143,8 @@ final class Kraken implements Venue {
         return crc.getValue();
     }
 
-    private static byte[] digits(BigDecimal number, int leastDecimals) {
-        return number.setScale(Math.max(leastDecimals, number.scale()))
+    private static byte[] digits(BigDecimal number, int minDecimals) {
+        return number.setScale(Math.max(minDecimals, number.scale()))
                 .unscaledValue()
                 .toString()
                 .getBytes(StandardCharsets.US_ASCII);

@@ -19,13 +19,13 @@ public final class TradeSequence {
     static final int ATTEMPTS = 8;
 
     /** Further trades are dropped, and requested from the history later. */
-    static final int MOST_WAITING = 20_000;
+    static final int MAX_WAITING = 20_000;
 
     /** A far lower id with a time that is so much newer means that the venue numbers its trades anew. */
     private static final long RENUMBERED_MILLIS = 60_000;
 
     /** Older trades are requested from the history after a failover. */
-    private static final int MOST_RECENT = 2_000;
+    private static final int MAX_RECENT = 2_000;
 
     private final ArrayDeque<Trade> recent = new ArrayDeque<>();
     private final NavigableMap<Long, Trade> waiting = new TreeMap<>();
@@ -54,7 +54,7 @@ public final class TradeSequence {
 
     /** Keeps a trade while another process passes them on. */
     void standBy(Trade trade) {
-        if (recent.size() == MOST_RECENT) {
+        if (recent.size() == MAX_RECENT) {
             recent.remove();
         }
         recent.add(trade);
@@ -153,7 +153,7 @@ public final class TradeSequence {
     private boolean keep(Trade trade) {
         boolean added = (lastTime == 0 || trade.id() > lastId) && waiting.putIfAbsent(trade.id(), trade) == null;
         newestId = Math.max(newestId, trade.id());
-        if (waiting.size() > MOST_WAITING) {
+        if (waiting.size() > MAX_WAITING) {
             waiting.pollLastEntry();
         }
         return added;

@@ -24,11 +24,11 @@ public final class VenueBook {
     /** Levels of each side in a requested snapshot. */
     static final int SNAPSHOT_DEPTH = 1_000;
 
-    private static final int MOST_LEVELS = 200_000;
-    private static final int MOST_EARLY_CHANGES = 1_000;
+    private static final int MAX_LEVELS = 200_000;
+    private static final int MAX_EARLY_CHANGES = 1_000;
 
     /** A book that stays crossed for so many changes has a level that no longer exists. */
-    private static final int MOST_CROSSED = 100;
+    private static final int MAX_CROSSED = 100;
 
     private final Side bids = new Side(Comparator.reverseOrder());
     private final Side asks = new Side(Comparator.naturalOrder());
@@ -84,7 +84,7 @@ public final class VenueBook {
             valid = fault.isEmpty();
         }
         if (!valid && levels.check() instanceof Numbered) {
-            if (early.size() == MOST_EARLY_CHANGES) {
+            if (early.size() == MAX_EARLY_CHANGES) {
                 early.remove();
             }
             early.add(levels);
@@ -118,7 +118,7 @@ public final class VenueBook {
             }
             number = last;
         }
-        int depth = levels.check() instanceof Checksum checksum ? checksum.depth() : MOST_LEVELS;
+        int depth = levels.check() instanceof Checksum checksum ? checksum.depth() : MAX_LEVELS;
         bids.set(levels.bids(), depth);
         asks.set(levels.asks(), depth);
         time = Math.max(time, levels.time());
@@ -129,7 +129,7 @@ public final class VenueBook {
         if (bids.isExhausted() || asks.isExhausted()) {
             return Optional.of("prices have left the range of the snapshot");
         }
-        return crossed > MOST_CROSSED ? Optional.of("the book stays crossed") : Optional.empty();
+        return crossed > MAX_CROSSED ? Optional.of("the book stays crossed") : Optional.empty();
     }
 
     private static final class Side {

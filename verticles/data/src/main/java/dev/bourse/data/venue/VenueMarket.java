@@ -188,14 +188,14 @@ public final class VenueMarket {
                 flags | extra);
     }
 
-    private static BigDecimal scaled(BigDecimal number, int leastDecimals) {
-        return number.setScale(Math.max(leastDecimals, Listing.decimalsOf(number)));
+    private static BigDecimal scaled(BigDecimal number, int minDecimals) {
+        return number.setScale(Math.max(minDecimals, Listing.decimalsOf(number)));
     }
 
-    private static boolean fits(BigDecimal number, long mostUnits) {
+    private static boolean fits(BigDecimal number, long maxUnits) {
         return number.signum() >= 0
                 && number.scale() <= Decimals.MAX_DECIMALS
-                && number.compareTo(BigDecimal.valueOf(mostUnits, number.scale())) <= 0;
+                && number.compareTo(BigDecimal.valueOf(maxUnits, number.scale())) <= 0;
     }
 
     private void count(RecordVerdict verdict, String text) {

@@ -81,7 +81,7 @@ final class PollFeedIT {
     @Test
     void aPartitionThatIsReleasedAndAcquiredAgainIsPolledByOneRequestAtATime() {
         AtomicInteger open = new AtomicInteger();
-        AtomicInteger mostOpen = new AtomicInteger();
+        AtomicInteger maxOpen = new AtomicInteger();
         Promise<HttpServerRequest> first = Promise.promise();
         HttpServer vendor = test.node()
                 .vertx()
@@ -91,7 +91,7 @@ final class PollFeedIT {
                         first.complete(request);
                         return;
                     }
-                    mostOpen.accumulateAndGet(open.incrementAndGet(), Math::max);
+                    maxOpen.accumulateAndGet(open.incrementAndGet(), Math::max);
                     test.node().vertx().setTimer(50, late -> {
                         open.decrementAndGet();
                         request.response().setStatusCode(304).end();
@@ -114,7 +114,7 @@ final class PollFeedIT {
         unanswered.response().setStatusCode(304).end();
         Eventually.equal(true, () -> calls.get() >= 12);
 
-        assertThat(mostOpen).hasValue(1);
+        assertThat(maxOpen).hasValue(1);
         vendor.close().await();
     }
 

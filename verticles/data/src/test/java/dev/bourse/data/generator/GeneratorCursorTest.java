@@ -72,13 +72,13 @@ final class GeneratorCursorTest {
         List<Tick> whole = ticks(cursor(1, universe, BEGIN), BEGIN + 3_000);
         for (int cut = 0; cut <= whole.size(); cut += 7) {
             List<Tick> joined = new ArrayList<>();
-            int most = cut;
+            int max = cut;
             GeneratorCursor first = cursor(1, universe, BEGIN);
             first.advance(
                     BEGIN + 3_000,
                     Integer.MAX_VALUE,
                     (instrument, sequence, time, price, size) ->
-                            joined.size() < most && joined.add(new Tick(instrument, sequence, time, price, size)));
+                            joined.size() < max && joined.add(new Tick(instrument, sequence, time, price, size)));
             GeneratorCursor second = new GeneratorCursor(1, PERIOD, first.watermark());
             second.lastInstrument(first.lastInstrument());
             second.instruments(universe);

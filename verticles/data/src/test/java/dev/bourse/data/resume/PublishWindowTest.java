@@ -55,7 +55,7 @@ final class PublishWindowTest {
         PublishWindow wide = new PublishWindow(AFTER, 64);
         wide.attached(AFTER);
 
-        assertThat(List.of(wide.appended(PublishWindow.MOST_ROWS - 1), wide.appended(8_192), wide.appended(1)))
+        assertThat(List.of(wide.appended(PublishWindow.MAX_ROWS - 1), wide.appended(8_192), wide.appended(1)))
                 .containsExactly(true, true, false);
         assertThat(List.of(wide.acknowledged(AFTER + 1), wide.acknowledged(AFTER + 3), wide.appended(1)))
                 .containsExactly(true, false, true);
@@ -71,7 +71,7 @@ final class PublishWindowTest {
         for (int step : steps) {
             boolean published = false;
             if (step < 3) {
-                published = any.appended(step == 2 ? PublishWindow.MOST_ROWS : 1);
+                published = any.appended(step == 2 ? PublishWindow.MAX_ROWS : 1);
             } else if (processed < known) {
                 processed++;
                 published = any.acknowledged(processed);

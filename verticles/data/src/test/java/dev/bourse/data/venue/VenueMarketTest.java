@@ -131,14 +131,14 @@ final class VenueMarketTest {
 
     @Test
     void tradesWithoutRoomAreFetchedAgain() {
-        LongStream.rangeClosed(11, 11L + TradeSequence.MOST_WAITING).forEach(id -> market.apply(trade(id)));
+        LongStream.rangeClosed(11, 11L + TradeSequence.MAX_WAITING).forEach(id -> market.apply(trade(id)));
         market.drain(tick -> false);
         assertThat(trades.lastId()).isEqualTo(10);
         assertThat(trades.hasGap()).isFalse();
 
         market.drain(tick -> true);
 
-        assertThat(trades.lastId()).isEqualTo(10L + TradeSequence.MOST_WAITING);
+        assertThat(trades.lastId()).isEqualTo(10L + TradeSequence.MAX_WAITING);
         assertThat(trades.hasGap()).isTrue();
     }
 

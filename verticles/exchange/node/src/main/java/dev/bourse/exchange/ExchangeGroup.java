@@ -117,7 +117,7 @@ public final class ExchangeGroup implements Group {
         gauges.gauge("exchange.answers.waited", "Answers that waited for a client", SequencerCounts::waitedAnswers);
         gauges.gauge("exchange.clients", "Clients whose last answers are stored", SequencerCounts::clients);
         gauges.gauge("exchange.orders.open", "Open orders", SequencerCounts::openOrders);
-        gauges.gauge("exchange.orders.most", "Maximum number of open orders", SequencerCounts::mostOrders);
+        gauges.gauge("exchange.orders.most", "Maximum number of open orders", SequencerCounts::maxOrders);
         gauges.gauge(
                 "exchange.capacity.used",
                 "Largest share in use of the allowed orders, accounts and holdings, 1 is full",

@@ -6,7 +6,7 @@ import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.management.ProcessSurvey;
 import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.platform.survey.ProcessReport;
-import dev.bourse.platform.survey.Question;
+import dev.bourse.platform.survey.SurveyQuery;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -80,9 +80,9 @@ final class KillDrills {
     }
 
     private Future<KillDrill> execute(KillDrill drill) {
-        return survey.ask(new Question.Kill(drill.victim().run()), Question.Kill.Answer.class)
+        return survey.ask(new SurveyQuery.Kill(drill.victim().run()), SurveyQuery.Kill.Answer.class)
                 .compose(answers -> {
-                    if (answers.stream().noneMatch(Question.Kill.Answer::ends)) {
+                    if (answers.stream().noneMatch(SurveyQuery.Kill.Answer::ends)) {
                         return delete(drill.number())
                                 .compose(deleted -> Future.failedFuture(Problem.of(
                                         ErrorCode.CONFLICT,

@@ -19,7 +19,7 @@ import dev.bourse.platform.management.ProcessSurvey;
 import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.platform.survey.LatencyReport;
 import dev.bourse.platform.survey.ProcessReport;
-import dev.bourse.platform.survey.Question;
+import dev.bourse.platform.survey.SurveyQuery;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -49,8 +49,8 @@ public final class SystemCalls {
     private final Optional<KillDrills> drills;
     private final Clock clock;
     private final SystemMap map = new SystemMap();
-    private final Map<Question, Future<List<ProcessReport>>> recentReports = new HashMap<>();
-    private final Map<Question, Future<Reply>> recentLatencies = new HashMap<>();
+    private final Map<SurveyQuery, Future<List<ProcessReport>>> recentReports = new HashMap<>();
+    private final Map<SurveyQuery, Future<Reply>> recentLatencies = new HashMap<>();
 
     private record ListedBreach(
             String process, Breach.Passage late, long thresholdNanos, List<Breach.Passage> traffic) {}
@@ -80,8 +80,8 @@ public final class SystemCalls {
                 .putIndependent(Call.BURSTS, request -> bursts(request.parameters()))
                 .putIndependent(
                         Call.BREACHES,
-                        request ->
-                                breaches(new Question.Breaches()).compose(all -> reply(() -> Map.of("breaches", all))))
+                        request -> breaches(new SurveyQuery.Breaches())
+                                .compose(all -> reply(() -> Map.of("breaches", all))))
                 .putIndependent(Call.BREACH, request -> breach(request.parameters()))
                 .putIndependent(Call.KILLS, request -> kills())
                 .putIndependent(Call.KILL_PROCESS, this::kill);
@@ -112,7 +112,7 @@ public final class SystemCalls {
     private Future<List<ProcessReport>> reports() {
         return shared(
                 recentReports,
-                new Question.Status(SystemMap.METERS),
+                new SurveyQuery.Status(SystemMap.METERS),
                 question -> survey.ask(question, ProcessReport.class));
     }
 
@@ -126,7 +126,7 @@ public final class SystemCalls {
         }
         return shared(
                 recentLatencies,
-                new Question.Latency(seconds, SystemMap.METERS),
+                new SurveyQuery.Latency(seconds, SystemMap.METERS),
                 question -> survey.ask(question, LatencyReport.class)
                         .compose(reports -> reply(() -> SystemLatency.of(now(), seconds, reports))));
     }
@@ -138,14 +138,14 @@ public final class SystemCalls {
                                 ErrorCode.INVALID_PARAMETER,
                                 "hop: '" + name + "' is not allowed, allowed are " + FlowHop.words())
                         .field("hop"));
-        Question.Bursts question =
+        SurveyQuery.Bursts question =
                 HopBursts.question(hop, now(), (int) parameters.whole("seconds", 1, MAX_SECONDS, 10));
-        return survey.ask(question, Question.Bursts.Answer.class)
+        return survey.ask(question, SurveyQuery.Bursts.Answer.class)
                 .compose(answers -> reply(() -> HopBursts.of(question, answers)));
     }
 
-    private Future<List<ListedBreach>> breaches(Question question) {
-        return survey.ask(question, Question.Breaches.Answer.class)
+    private Future<List<ListedBreach>> breaches(SurveyQuery question) {
+        return survey.ask(question, SurveyQuery.Breaches.Answer.class)
                 .map(answers -> answers.stream()
                         .flatMap(answer -> answer.breaches().stream()
                                 .map(breach -> new ListedBreach(
@@ -159,7 +159,7 @@ public final class SystemCalls {
     private Future<Reply> breach(Fields parameters) {
         String process = parameters.text("process", MAX_NAME_LENGTH);
         long time = parameters.whole("time", 0, Long.MAX_VALUE);
-        return breaches(new Question.Traffic(process, time))
+        return breaches(new SurveyQuery.Traffic(process, time))
                 .compose(found -> found.isEmpty()
                         ? Future.failedFuture(Problem.of(
                                 ErrorCode.UNKNOWN_BREACH,
@@ -184,7 +184,7 @@ public final class SystemCalls {
     }
 
     private <T> Future<T> shared(
-            Map<Question, Future<T>> recent, Question question, Function<Question, Future<T>> ask) {
+            Map<SurveyQuery, Future<T>> recent, SurveyQuery question, Function<SurveyQuery, Future<T>> ask) {
         return recent.computeIfAbsent(
                 question,
                 first -> ask.apply(question)

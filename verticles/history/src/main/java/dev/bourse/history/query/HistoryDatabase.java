@@ -127,7 +127,7 @@ public final class HistoryDatabase implements AutoCloseable {
         return new QueryException(Reason.INVALID, message);
     }
 
-    private static void write(ResultSet rows, long most, RowWriter out) throws SQLException, IOException {
+    private static void write(ResultSet rows, long max, RowWriter out) throws SQLException, IOException {
         int columns = rows.getMetaData().getColumnCount();
         List<String> names = new ArrayList<>(columns);
         for (int column = 1; column <= columns; column++) {
@@ -136,7 +136,7 @@ public final class HistoryDatabase implements AutoCloseable {
         out.columns(names);
         long written = 0;
         boolean more = rows.next();
-        while (more && written < most) {
+        while (more && written < max) {
             out.row(values(rows, columns));
             written++;
             more = rows.next();

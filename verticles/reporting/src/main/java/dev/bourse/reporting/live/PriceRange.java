@@ -9,7 +9,7 @@ import java.util.Arrays;
  */
 final class PriceRange {
     /** The smallest assumed fall of a price, in basis points. */
-    static final int LEAST_SHOCK_BPS = 100;
+    static final int MIN_SHOCK_BPS = 100;
 
     private static final int MINUTES = 60;
     private static final long MINUTE_MICROS = 60_000_000;
@@ -57,9 +57,9 @@ final class PriceRange {
             }
         }
         if (lowest > highest || lastPrice <= 0) {
-            return LEAST_SHOCK_BPS;
+            return MIN_SHOCK_BPS;
         }
         long moved = Math.ceilDiv(Math.multiplyExact(Math.min(highest - lowest, lastPrice), WHOLE_BPS), lastPrice);
-        return Math.clamp(moved, LEAST_SHOCK_BPS, WHOLE_BPS);
+        return Math.clamp(moved, MIN_SHOCK_BPS, WHOLE_BPS);
     }
 }

@@ -43,7 +43,7 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
     long since;
 
     private final OutputDecoder decoder = new OutputDecoder(this);
-    private final EnumWords words = new EnumWords();
+    private final EnumNames names = new EnumNames();
     private final LastOutputHash last = new LastOutputHash();
     /** Whether the next output is the last one in the database, which is compared. */
     private boolean compares;
@@ -164,9 +164,9 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
                 .put(event.accountId())
                 .put(event.assetId())
                 .put(amount)
-                .put(words.of(event.transferType()))
+                .put(names.of(event.transferType()))
                 .put(event.reference())
-                .put(words.of(event.state()))
+                .put(names.of(event.state()))
                 .put(event.transferId())
                 .put(event.correctedId())
                 .put(event.reason());
@@ -180,11 +180,11 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
         ReportedOrder order = new ReportedOrder(
                 batch.time(), event.orderId(), event.accountId(), event.instrumentId(), event.side() == Side.BUY);
         BestPrices prices = instrument(order.instrument).prices();
-        order.type = words.of(event.orderType());
+        order.type = names.of(event.orderType());
         order.price = event.price();
         order.quantity = event.quantity();
         order.stopPrice = event.stopPrice();
-        order.timeInForce = words.of(event.timeInForce());
+        order.timeInForce = names.of(event.timeInForce());
         order.bid = prices.bid();
         order.ask = prices.ask();
         orders.put(order.id, order);
@@ -195,7 +195,7 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
     public void onOrderOptionsSet(OrderOptionsSetDecoder event) {
         if (event.ocoStopPrice() != 0) {
             ReportedOrder order = changed(event.orderId());
-            order.type = EnumWords.OCO;
+            order.type = EnumNames.OCO;
             order.stopPrice = event.ocoStopPrice();
         }
     }
@@ -220,7 +220,7 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
 
     @Override
     public void onOrderCancelled(OrderCancelledDecoder event) {
-        end(changed(event.orderId()), words.of(event.reason()));
+        end(changed(event.orderId()), names.of(event.reason()));
     }
 
     @Override
@@ -250,7 +250,7 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
                 .put(second ? openMatchAccount : 0)
                 .put(event.instrumentId())
                 .put(buy)
-                .put(words.of(event.liquidity()))
+                .put(names.of(event.liquidity()))
                 .put(event.price())
                 .put(event.quantity())
                 .put(event.value())

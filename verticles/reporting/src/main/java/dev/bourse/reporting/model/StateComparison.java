@@ -18,7 +18,7 @@ final class StateComparison implements ExchangeStateVisitor {
     static final String UNKNOWN = "unknown";
 
     private final ReportingModel model;
-    private final EnumWords words = new EnumWords();
+    private final EnumNames names = new EnumNames();
     private final Rows balances = new Rows(Integer.class, Integer.class, Long.class);
     private final Set<Long> open = new HashSet<>();
 
@@ -78,12 +78,12 @@ final class StateComparison implements ExchangeStateVisitor {
         ReportedOrder order = model.orders.get(of.id());
         if (order == null) {
             order = new ReportedOrder(model.batch.time(), of.id(), of.account(), of.instrument(), buy);
-            order.type = words.of(of.terms().type());
-            order.timeInForce = words.of(of.terms().timeInForce());
+            order.type = names.of(of.terms().type());
+            order.timeInForce = names.of(of.terms().timeInForce());
             model.orders.put(of.id(), order);
         }
         prices.remove(order);
-        order.type = of.terms().isOco() ? EnumWords.OCO : order.type;
+        order.type = of.terms().isOco() ? EnumNames.OCO : order.type;
         long stopPrice = of.terms().triggerPrice();
         order.change(of.price(), stopPrice, of.filled() + of.remaining());
         order.filled = of.filled();

@@ -24,7 +24,7 @@ public final class NewsService {
     private static final String BEARER = "Bearer ";
     private static final long AHEAD_MILLIS = 60_000;
     private static final long TRIM_MILLIS = 1_000;
-    private static final int MOST_IN_FLIGHT = 256;
+    private static final int MAX_IN_FLIGHT = 256;
 
     private final Node node;
     private final Options options;
@@ -81,7 +81,7 @@ public final class NewsService {
     /** Answers {@code sendNews} when the item and its backup are stored. */
     public Future<JsonObject> accept(ApiRequest request) {
         NewsItem item = item(request);
-        if (inFlight >= MOST_IN_FLIGHT) {
+        if (inFlight >= MAX_IN_FLIGHT) {
             failures.increment();
             throw Problem.of(ErrorCode.OVERLOADED).retryAfter(1);
         }

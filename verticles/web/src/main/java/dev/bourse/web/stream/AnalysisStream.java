@@ -88,8 +88,7 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
         Subscriber subscriber = new Subscriber(connection, market, signals);
         subscribers.add(subscriber);
         return new Client(
-                subscriber,
-                new TokenBucket(limits.messages(), limits.messages() + SUBSCRIPTIONS.most(), clock.nanos()));
+                subscriber, new TokenBucket(limits.messages(), limits.messages() + SUBSCRIPTIONS.max(), clock.nanos()));
     }
 
     /** Sends the new signals of the log. */

@@ -96,13 +96,13 @@ final class Subscriber {
     }
 
     /** Sends up to this number of changed states. The next call continues with the other instruments. */
-    void sendStates(StreamDocuments documents, int most) {
+    void sendStates(StreamDocuments documents, int max) {
         if (selectedVersion != market.instrumentsVersion()) {
             select();
         }
         List<String> items = new ArrayList<>();
         int sent = 0;
-        for (int left = followed.size(); left > 0 && sent < most && !connection.isFull(); left--) {
+        for (int left = followed.size(); left > 0 && sent < max && !connection.isFull(); left--) {
             Followed next = followed.remove();
             int slot = market.instruments().slot(next.instrument());
             NewestState state = market.state(slot);

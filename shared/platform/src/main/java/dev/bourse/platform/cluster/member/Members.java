@@ -14,7 +14,7 @@ public final class Members {
     /** Time for which an unknown process may hold a lease. The views of two members differ for milliseconds only. */
     static final long UNKNOWN_MILLIS = 2_000;
 
-    private static final int MOST_DEAD = 1_000;
+    private static final int MAX_DEAD = 1_000;
 
     private Set<String> live = Set.of();
     private final LinkedHashSet<String> dead = new LinkedHashSet<>();
@@ -28,7 +28,7 @@ public final class Members {
         dead.addAll(left);
         dead.removeAll(now);
         unknownSince.keySet().removeAll(now);
-        while (dead.size() > MOST_DEAD) {
+        while (dead.size() > MAX_DEAD) {
             dead.removeFirst();
         }
     }

@@ -132,20 +132,20 @@ public final class QuorumCheck {
     }
 
     private int expected(int seen, long nowMillis) {
-        int most = size - leaving.size();
-        if (seen <= most - away) {
+        int max = size - leaving.size();
+        if (seen <= max - away) {
             surplus = false;
-        } else if (seen <= most) {
-            away = most - seen;
+        } else if (seen <= max) {
+            away = max - seen;
         } else if (!surplus) {
             surplus = true;
             surplusSinceMillis = nowMillis;
         } else if (nowMillis - surplusSinceMillis >= SETTLED_MILLIS) {
             // A replacement may join before its predecessor leaves. After this time, the additional members are
             // permanent.
-            away = most - seen;
+            away = max - seen;
         }
-        return Math.max(most - away, seen);
+        return Math.max(max - away, seen);
     }
 
     private void settle(String first, long nowMillis) {

@@ -221,15 +221,15 @@ public final class HazelcastInstruments implements InstrumentRegistry {
         });
     }
 
-    private void unlock(int most) {
+    private void unlock(int max) {
         try {
-            for (int times = 0; times < most; times++) {
+            for (int times = 0; times < max; times++) {
                 counters.unlock(NEXT_ID);
             }
         } catch (IllegalMonitorStateException
                 | IndeterminateOperationStateException
                 | SplitBrainProtectionException released) {
-            LOG.debug("cannot release the lock of the instruments {} times, it will expire", most, released);
+            LOG.debug("cannot release the lock of the instruments {} times, it will expire", max, released);
         }
     }
 

@@ -37,8 +37,8 @@ final class CopiedReplayLog implements ReplayLog {
     }
 
     @Override
-    public long mostBytes() {
-        return cluster.mostBytes();
+    public long maxBytes() {
+        return cluster.maxBytes();
     }
 
     /** An empty log is not copied. It may be lost because all processes are stopping, and the old copy must stay. */

@@ -85,9 +85,9 @@ public final class DiskLog implements Closeable {
     }
 
     synchronized AppendResult append(
-            long epoch, List<LogEntry> entries, Optional<LogMark> mark, long mostBytes, Overflow overflow)
+            long epoch, List<LogEntry> entries, Optional<LogMark> mark, long maxBytes, Overflow overflow)
             throws IOException {
-        AppendResult result = log.append(epoch, entries, mostBytes, overflow);
+        AppendResult result = log.append(epoch, entries, maxBytes, overflow);
         if (written < log.head().first() - 1) {
             // The log continues at another sequence.
             rewrite();
@@ -119,8 +119,8 @@ public final class DiskLog implements Closeable {
         return result;
     }
 
-    synchronized LogSlice read(long after, long mostBytes) {
-        return log.read(after, mostBytes);
+    synchronized LogSlice read(long after, long maxBytes) {
+        return log.read(after, maxBytes);
     }
 
     synchronized LogHead trim(long sequence) throws IOException {

@@ -24,7 +24,7 @@ final class DiskReplayLog implements ReplayLog {
 
     private final WorkerExecutor disk;
     private final Path folder;
-    private final long mostBytes;
+    private final long maxBytes;
     private final Overflow overflow;
     private final Map<Integer, DiskLog> logs = new ConcurrentHashMap<>();
 
@@ -32,10 +32,10 @@ final class DiskReplayLog implements ReplayLog {
         T run(DiskLog log) throws IOException;
     }
 
-    DiskReplayLog(WorkerExecutor disk, Path folder, long mostBytes, Overflow overflow) {
+    DiskReplayLog(WorkerExecutor disk, Path folder, long maxBytes, Overflow overflow) {
         this.disk = disk;
         this.folder = folder;
-        this.mostBytes = mostBytes;
+        this.maxBytes = maxBytes;
         this.overflow = overflow;
     }
 
@@ -45,8 +45,8 @@ final class DiskReplayLog implements ReplayLog {
     }
 
     @Override
-    public long mostBytes() {
-        return mostBytes;
+    public long maxBytes() {
+        return maxBytes;
     }
 
     @Override
@@ -59,7 +59,7 @@ final class DiskReplayLog implements ReplayLog {
 
     @Override
     public Future<AppendResult> append(int partition, long epoch, List<LogEntry> entries, Optional<LogMark> mark) {
-        return call(partition, log -> log.append(epoch, entries, mark, mostBytes, overflow));
+        return call(partition, log -> log.append(epoch, entries, mark, maxBytes, overflow));
     }
 
     @Override

@@ -27,14 +27,14 @@ public final class HazelcastReplayLog implements ReplayLog {
 
     private final IdempotentCalls calls;
     private final IMap<Integer, PartitionLog> map;
-    private final long mostBytes;
+    private final long maxBytes;
     private final Overflow overflow;
 
     HazelcastReplayLog(
-            IdempotentCalls calls, HazelcastInstance hazelcast, String stage, long mostBytes, Overflow overflow) {
+            IdempotentCalls calls, HazelcastInstance hazelcast, String stage, long maxBytes, Overflow overflow) {
         this.calls = calls;
         this.map = hazelcast.getMap(MAPS + stage);
-        this.mostBytes = mostBytes;
+        this.maxBytes = maxBytes;
         this.overflow = overflow;
     }
 
@@ -44,8 +44,8 @@ public final class HazelcastReplayLog implements ReplayLog {
     }
 
     @Override
-    public long mostBytes() {
-        return mostBytes;
+    public long maxBytes() {
+        return maxBytes;
     }
 
     @Override
@@ -58,7 +58,7 @@ public final class HazelcastReplayLog implements ReplayLog {
 
     @Override
     public Future<AppendResult> append(int partition, long epoch, List<LogEntry> entries, Optional<LogMark> mark) {
-        return submit(partition, new LogProcessors.Append(epoch, entries, mark, mostBytes, overflow));
+        return submit(partition, new LogProcessors.Append(epoch, entries, mark, maxBytes, overflow));
     }
 
     @Override

@@ -120,22 +120,22 @@ public final class LogProcessors {
         private long epoch;
         private transient List<LogEntry> entries;
         private transient Optional<LogMark> mark;
-        private long mostBytes;
+        private long maxBytes;
         private Overflow overflow;
 
         Append() {}
 
-        public Append(long epoch, List<LogEntry> entries, Optional<LogMark> mark, long mostBytes, Overflow overflow) {
+        public Append(long epoch, List<LogEntry> entries, Optional<LogMark> mark, long maxBytes, Overflow overflow) {
             this.epoch = epoch;
             this.entries = entries;
             this.mark = mark;
-            this.mostBytes = mostBytes;
+            this.maxBytes = maxBytes;
             this.overflow = overflow;
         }
 
         @Override
         AppendResult change(PartitionLog log) {
-            AppendResult result = log.append(epoch, entries, mostBytes, overflow);
+            AppendResult result = log.append(epoch, entries, maxBytes, overflow);
             mark.ifPresent(newer -> log.mark(epoch, newer));
             return result;
         }
@@ -148,7 +148,7 @@ public final class LogProcessors {
             if (mark.isPresent()) {
                 LogSerializers.writeMark(out, mark.get());
             }
-            out.writeLong(mostBytes);
+            out.writeLong(maxBytes);
             out.writeString(overflow.name());
         }
 
@@ -157,7 +157,7 @@ public final class LogProcessors {
             epoch = in.readLong();
             entries = LogSerializers.readEntries(in);
             mark = in.readBoolean() ? Optional.of(LogSerializers.readMark(in)) : Optional.empty();
-            mostBytes = in.readLong();
+            maxBytes = in.readLong();
             overflow = Overflow.valueOf(in.readString());
         }
 
@@ -204,29 +204,29 @@ public final class LogProcessors {
         static final int ID = 4;
         private static final long serialVersionUID = 1L;
         private long after;
-        private long mostBytes;
+        private long maxBytes;
 
-        public Read(long after, long mostBytes) {
+        public Read(long after, long maxBytes) {
             this.after = after;
-            this.mostBytes = mostBytes;
+            this.maxBytes = maxBytes;
         }
 
         @Override
         public LogSlice process(Map.Entry<Integer, PartitionLog> entry) {
             PartitionLog log = entry.getValue();
-            return log == null ? new LogSlice(1, 0, List.of()) : log.read(after, mostBytes);
+            return log == null ? new LogSlice(1, 0, List.of()) : log.read(after, maxBytes);
         }
 
         @Override
         void write(ObjectDataOutput out) throws IOException {
             out.writeLong(after);
-            out.writeLong(mostBytes);
+            out.writeLong(maxBytes);
         }
 
         @Override
         void read(ObjectDataInput in) throws IOException {
             after = in.readLong();
-            mostBytes = in.readLong();
+            maxBytes = in.readLong();
         }
 
         @Override

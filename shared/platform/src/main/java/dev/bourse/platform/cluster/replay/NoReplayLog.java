@@ -19,7 +19,7 @@ final class NoReplayLog implements ReplayLog {
     }
 
     @Override
-    public long mostBytes() {
+    public long maxBytes() {
         return Long.MAX_VALUE;
     }
 

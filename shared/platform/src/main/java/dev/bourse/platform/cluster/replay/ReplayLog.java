@@ -19,7 +19,7 @@ public interface ReplayLog {
     boolean keeps();
 
     /** Maximum size of a partition's entries, in bytes. */
-    long mostBytes();
+    long maxBytes();
 
     /**
      * Starts writing as the owner with this epoch. Fails with {@link Fenced} if a later owner has started already.

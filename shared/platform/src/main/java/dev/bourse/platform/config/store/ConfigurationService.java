@@ -28,7 +28,7 @@ import java.util.TreeSet;
  * two users change the configuration together, the second change is checked again with the values of the first.
  */
 public final class ConfigurationService {
-    private static final int MOST_TRIES = 100;
+    private static final int MAX_TRIES = 100;
 
     private final ConfigurationStore store;
     private final Reviews reviews;
@@ -56,8 +56,8 @@ public final class ConfigurationService {
     }
 
     /** The newest changes after a version, oldest first. */
-    public Future<List<ConfigurationChange>> history(long after, int most) {
-        return store.history(after, most);
+    public Future<List<ConfigurationChange>> history(long after, int max) {
+        return store.history(after, max);
     }
 
     /** The names of the running processes that follow the configuration. */
@@ -77,7 +77,7 @@ public final class ConfigurationService {
         Map<String, Optional<String>> allowed = new TreeMap<>(changes);
         List<String> faults = removeFaulty(allowed);
         return faults.isEmpty()
-                ? change(allowed, author, expected, MOST_TRIES)
+                ? change(allowed, author, expected, MAX_TRIES)
                 : store.read()
                         .compose(current -> review(current, with(current, allowed)))
                         .map(review -> {

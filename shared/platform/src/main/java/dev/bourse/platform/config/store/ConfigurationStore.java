@@ -112,13 +112,13 @@ final class ConfigurationStore {
     }
 
     /** The newest changes after a version, oldest first. */
-    Future<List<ConfigurationChange>> history(long after, int most) {
+    Future<List<ConfigurationChange>> history(long after, int max) {
         Request request = Request.cmd(Command.XREVRANGE)
                 .arg(HISTORY)
                 .arg("+")
                 .arg("(" + after)
                 .arg("COUNT")
-                .arg(most);
+                .arg(max);
         return redis.send(request).map(answer -> {
             List<ConfigurationChange> changes = new ArrayList<>();
             Objects.requireNonNull(answer).forEach(entry -> changes.addFirst(change(entry)));

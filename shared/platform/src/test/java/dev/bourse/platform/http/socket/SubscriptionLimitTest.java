@@ -16,7 +16,7 @@ class SubscriptionLimitTest {
 
     @Test
     void wildcardsHaveALowerLimitThanPlainSymbols() {
-        List<SymbolPattern> present = Collections.nCopies(SubscriptionLimit.MOST_WILDCARDS, WILDCARD);
+        List<SymbolPattern> present = Collections.nCopies(SubscriptionLimit.MAX_WILDCARDS, WILDCARD);
 
         assertThatCode(() -> limit.check(present, PLAIN)).doesNotThrowAnyException();
         assertThatThrownBy(() -> limit.check(present, WILDCARD)).hasMessageContaining("16 subscriptions with * or ?");

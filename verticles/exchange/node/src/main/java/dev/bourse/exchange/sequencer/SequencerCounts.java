@@ -25,7 +25,7 @@ public final class SequencerCounts {
     final AtomicLong snapshotOutput = new AtomicLong();
     final AtomicLong clients = new AtomicLong();
     final AtomicLong openOrders = new AtomicLong();
-    final AtomicLong mostOrders = new AtomicLong();
+    final AtomicLong maxOrders = new AtomicLong();
     volatile double fullness;
     final AtomicLong archiveFailures = new AtomicLong();
     volatile boolean archiveWaits;
@@ -122,8 +122,8 @@ public final class SequencerCounts {
     }
 
     /** Returns the maximum number of open orders. */
-    public long mostOrders() {
-        return mostOrders.get();
+    public long maxOrders() {
+        return maxOrders.get();
     }
 
     /**

@@ -247,7 +247,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
      * error.
      */
     private void compareHeap(Capacities capacities) {
-        counts.mostOrders.lazySet(capacities.orders());
+        counts.maxOrders.lazySet(capacities.orders());
         long heap = Heap.maxBytes();
         if (capacities.neededHeap() <= heap) {
             return;

@@ -2,7 +2,7 @@ package dev.bourse.gateway.console.system;
 
 import dev.bourse.platform.latency.BurstWindows;
 import dev.bourse.platform.latency.FlowHop;
-import dev.bourse.platform.survey.Question;
+import dev.bourse.platform.survey.SurveyQuery;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -18,15 +18,15 @@ public record HopBursts(String hop, long start, long windowMicros, int peak, Lis
     private static final long WINDOW_MICROS = BurstWindows.WINDOW_NANOS / 1_000;
 
     /** Asks for the complete windows of the last seconds. */
-    public static Question.Bursts question(FlowHop hop, long nowMicros, int seconds) {
+    public static SurveyQuery.Bursts question(FlowHop hop, long nowMicros, int seconds) {
         int windows = (int) (TimeUnit.SECONDS.toMicros(seconds) / WINDOW_MICROS);
-        return new Question.Bursts(hop.word(), nowMicros / WINDOW_MICROS - windows, windows);
+        return new SurveyQuery.Bursts(hop.word(), nowMicros / WINDOW_MICROS - windows, windows);
     }
 
     /** Adds up the answers. */
-    public static HopBursts of(Question.Bursts question, List<Question.Bursts.Answer> answers) {
+    public static HopBursts of(SurveyQuery.Bursts question, List<SurveyQuery.Bursts.Answer> answers) {
         int[] sums = new int[question.windows()];
-        for (Question.Bursts.Answer answer : answers) {
+        for (SurveyQuery.Bursts.Answer answer : answers) {
             for (int window = 0; window < answer.counts().size(); window++) {
                 sums[window] += answer.counts().get(window);
             }

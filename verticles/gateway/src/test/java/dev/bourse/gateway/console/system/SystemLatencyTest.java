@@ -6,7 +6,7 @@ import dev.bourse.platform.latency.Distribution;
 import dev.bourse.platform.latency.FlowHop;
 import dev.bourse.platform.survey.LatencyReport;
 import dev.bourse.platform.survey.MeterValue;
-import dev.bourse.platform.survey.Question;
+import dev.bourse.platform.survey.SurveyQuery;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,11 +33,11 @@ class SystemLatencyTest {
 
     @Test
     void aBurstIsTheSumOfAllProcessesInTheSameWindow() {
-        List<Question.Bursts.Answer> answers = Stream.of(List.of(5, 4, 0), List.<Integer>of(), List.of(0, 4, 6))
-                .map(Question.Bursts.Answer::new)
+        List<SurveyQuery.Bursts.Answer> answers = Stream.of(List.of(5, 4, 0), List.<Integer>of(), List.of(0, 4, 6))
+                .map(SurveyQuery.Bursts.Answer::new)
                 .toList();
 
-        assertThat(HopBursts.of(new Question.Bursts("state", 2, 3), answers))
+        assertThat(HopBursts.of(new SurveyQuery.Bursts("state", 2, 3), answers))
                 .isEqualTo(new HopBursts("state", 10_000, 5_000, 8, List.of(5, 8, 6)));
     }
 

@@ -5,14 +5,14 @@ import java.util.Locale;
 import java.util.Map;
 
 /** The names of the protocol's constants in reports, such as {@code stop-limit}. Not thread-safe. */
-final class EnumWords {
+final class EnumNames {
     /** The type of a one-cancels-other order. */
     static final String OCO = "oco";
 
-    private final Map<Enum<?>, String> words = new HashMap<>();
+    private final Map<Enum<?>, String> names = new HashMap<>();
 
     String of(Enum<?> constant) {
-        return words.computeIfAbsent(
+        return names.computeIfAbsent(
                 constant, of -> of.name().toLowerCase(Locale.ROOT).replace('_', '-'));
     }
 }

@@ -4,31 +4,31 @@ import dev.bourse.platform.latency.Breach;
 import java.util.List;
 import java.util.Set;
 
-/** A question to all processes. Each one answers, so that the gateway knows when it has all answers. */
-public sealed interface Question {
+/** A query to all processes. Each one answers, so that the gateway knows when it has all answers. */
+public sealed interface SurveyQuery {
     /** Asks for a {@link ProcessReport} with the meters of these names. */
-    record Status(Set<String> meters) implements Question {}
+    record Status(Set<String> meters) implements SurveyQuery {}
 
     /** Asks for a {@link LatencyReport} of the last seconds, with the meters of these names. */
-    record Latency(int seconds, Set<String> meters) implements Question {}
+    record Latency(int seconds, Set<String> meters) implements SurveyQuery {}
 
     /** Asks for the items of a hop in consecutive windows of 5 ms. */
-    record Bursts(String hop, long firstWindow, int windows) implements Question {
+    record Bursts(String hop, long firstWindow, int windows) implements SurveyQuery {
         /** The counts are empty if the hop ends in other processes. */
         public record Answer(List<Integer> counts) {}
     }
 
     /** Asks for all kept breaches, without their traffic. */
-    record Breaches() implements Question {
+    record Breaches() implements SurveyQuery {
         /** The breaches of a process. */
         public record Answer(String process, List<Breach> breaches) {}
     }
 
     /** Asks for a {@link Breaches.Answer} with one breach and its traffic. */
-    record Traffic(String process, long time) implements Question {}
+    record Traffic(String process, long time) implements SurveyQuery {}
 
     /** Ends one run of a process, if its own settings allow that. A restarted process is another run. */
-    record Kill(String run) implements Question {
+    record Kill(String run) implements SurveyQuery {
         /** Whether this process ends. */
         public record Answer(boolean ends) {}
     }

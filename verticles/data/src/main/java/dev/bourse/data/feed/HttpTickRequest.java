@@ -16,7 +16,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
 /** Processes one request to the HTTP feed. */
-final class TickPost {
+final class HttpTickRequest {
     private static final String PATH = "/v1/ticks";
     private static final String VENDOR = "Bourse-Vendor";
     private static final String ANONYMOUS = "anonymous";
@@ -26,21 +26,21 @@ final class TickPost {
     private final HttpServerRequest request;
     private final VendorRecordHandler records;
     private final Tokens tokens;
-    private final int mostBytes;
+    private final int maxBytes;
     private final long roomMillis;
 
-    TickPost(
+    HttpTickRequest(
             HttpFeed feed,
             HttpServerRequest request,
             VendorRecordHandler records,
             Tokens tokens,
-            int mostBytes,
+            int maxBytes,
             long roomMillis) {
         this.feed = feed;
         this.request = request;
         this.records = records;
         this.tokens = tokens;
-        this.mostBytes = mostBytes;
+        this.maxBytes = maxBytes;
         this.roomMillis = roomMillis;
     }
 
@@ -75,8 +75,8 @@ final class TickPost {
     private void receive(Vendor vendor) {
         String length = request.getHeader("content-length");
         Future<byte[]> body = length != null && tooLong(length)
-                ? Future.failedFuture(new LimitedBody.TooLarge(mostBytes))
-                : LimitedBody.of(request, mostBytes);
+                ? Future.failedFuture(new LimitedBody.TooLarge(maxBytes))
+                : LimitedBody.of(request, maxBytes);
         body.compose(bytes -> feed.loadProgress(vendor, false).map(bytes))
                 .onSuccess(bytes -> take(vendor, new NdjsonBody(records, vendor, bytes)))
                 .onFailure(cause -> {
@@ -177,7 +177,7 @@ final class TickPost {
     }
 
     private boolean tooLong(String length) {
-        return !length.matches("\\d{1,9}") || Integer.parseInt(length) > mostBytes;
+        return !length.matches("\\d{1,9}") || Integer.parseInt(length) > maxBytes;
     }
 
     private String token() {

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * The engines of a partition whose results come later: heavy ones on a worker, and those of the registry in their own
  * processes. The results are handled in the order of the batches. Used on the partition's context.
  */
-final class LaterEngines {
+final class AsyncEngines {
     private final Node node;
     private final Engines engines;
     private final StateClassifier heavy;
@@ -35,7 +35,7 @@ final class LaterEngines {
     private boolean comparing;
 
     /** @param failed called with the first failure of a heavy engine */
-    LaterEngines(Node node, Engines engines, StateClassifier heavy, Consumer<Throwable> failed) {
+    AsyncEngines(Node node, Engines engines, StateClassifier heavy, Consumer<Throwable> failed) {
         this.node = node;
         this.engines = engines;
         this.heavy = heavy;

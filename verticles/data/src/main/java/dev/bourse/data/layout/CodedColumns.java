@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the columns of a row that have words and codes: kind, side, conditions, corrections and the id. */
-final class Words {
+final class CodedColumns {
     /** The kind of a row about orders. */
     static final int BOOK = -1;
 
@@ -47,7 +47,7 @@ final class Words {
         }
     }
 
-    Words(Layout layout, Consumer<String> notes) {
+    CodedColumns(Layout layout, Consumer<String> notes) {
         this.layout = layout;
         this.notes = notes;
     }
