@@ -2,14 +2,18 @@
  * The site has all Markdown files of the repository, at the paths that they have there. So one relative link works in
  * both places. package.json overrides VitePress's Vite 5, which no longer gets security fixes, with Vite 6.
  */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig } from 'vitepress';
-import { DOCS, pageOf, repositoryLinks, writeSources } from './links';
+import { DOCS, pageOf, repositoryLinks, ROOT, writeSources } from './links';
 import { SECTIONS, sidebar } from './sidebar';
+
+const ICON = `data:image/svg+xml;base64,${readFileSync(join(ROOT, 'webroot/public/favicon.svg'), 'base64')}`;
 
 export default defineConfig({
   title: 'Bourse',
   description: 'An open-source stock exchange and a platform for real-time market analysis',
+  head: [['link', { rel: 'icon', href: ICON }]],
   srcDir: '..',
   srcExclude: ['**/target/**', 'data/**', 'logs/**'],
   outDir: 'target/site',
@@ -38,14 +42,22 @@ export default defineConfig({
     },
   },
   themeConfig: {
+    logo: ICON,
     nav: SECTIONS.map((section) => ({ text: section, link: `/docs/#${section.toLowerCase()}` })),
     sidebar: sidebar(),
     outline: [2, 3],
     search: { provider: 'local', options: { detailedView: true } },
   },
   vite: {
-    // Pages outside of this folder would not find its packages.
-    resolve: { alias: [{ find: /^vue(\/server-renderer)?$/, replacement: join(DOCS, 'node_modules/vue$1/index.mjs') }] },
+    plugins: [
+      {
+        // Pages outside of this folder would not find its packages.
+        name: 'vue-of-docs',
+        resolveId(id) {
+          return /^vue($|\/)/.test(id) ? this.resolve(id, join(DOCS, 'package.json')) : null;
+        },
+      },
+    ],
     build: { chunkSizeWarningLimit: 2000 },
   },
 });
