@@ -13,7 +13,11 @@ const ICON = `data:image/svg+xml;base64,${readFileSync(join(ROOT, 'webroot/publi
 export default defineConfig({
   title: 'Bourse',
   description: 'An open-source stock exchange and a platform for real-time market analysis',
-  head: [['link', { rel: 'icon', href: ICON }]],
+  head: [
+    ['link', { rel: 'icon', href: ICON }],
+    // Room for the tables, and for examples of 100 columns.
+    ['style', {}, ':root:root { --vp-layout-max-width: 1600px } #app .VPDoc .content-container { max-width: 900px }'],
+  ],
   srcDir: '..',
   srcExclude: ['**/target/**', 'data/**', 'logs/**'],
   outDir: 'target/site',
