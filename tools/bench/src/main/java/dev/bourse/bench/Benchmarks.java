@@ -15,55 +15,78 @@ import dev.bourse.bench.pipeline.PipelineBench;
 import dev.bourse.bench.pipeline.ScaleBench;
 import dev.bourse.bench.reporting.ReportingBench;
 import dev.bourse.bench.sequencer.SequencerBench;
-import java.util.Arrays;
+import dev.bourse.platform.launch.Application;
+import dev.bourse.platform.launch.CommandLines;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
 import org.openjdk.jmh.Main;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Unmatched;
 
-/**
- * Runs {@code ./bourse bench [NAME [ARGUMENT ...]]}: one benchmark with its arguments.
- *
- * <p>Without a name, it runs {@code pipeline}, {@code match}, {@code core} and {@code sequencer} with their defaults.
- */
-public final class Benchmarks {
-    private Benchmarks() {}
+/** {@code bourse bench}: runs one benchmark, or the four that cover the main paths. */
+@Command(
+        name = "bourse bench",
+        description = "Runs a benchmark. Without a name, it runs pipeline, match, core and sequencer.",
+        showDefaultValues = true,
+        scope = ScopeType.INHERIT,
+        subcommands = {
+            MatchingBench.class,
+            CoreBench.class,
+            SequencerBench.class,
+            GatewayBench.class,
+            FixBench.class,
+            ProtocolsBench.class,
+            ReportingBench.Start.class,
+            PipelineBench.class,
+            CacheBench.class,
+            ClusterBench.class,
+            BrowsersBench.class,
+            EngineBench.class,
+            HistoryBench.Start.class,
+            AnalyseBench.class,
+            ScaleBench.class,
+            Benchmarks.Jmh.class
+        })
+public final class Benchmarks implements Callable<Integer> {
+    /** Passes all its arguments on to JMH. */
+    @Command(
+            name = "jmh",
+            customSynopsis = "bourse bench jmh NAME [OPTIONS OF JMH]",
+            description = "Single operations: OrderBookBenchmark, StateUpdateBenchmark or IndicatorBenchmark.")
+    static final class Jmh implements Callable<Integer> {
+        @Option(names = "--help", usageHelp = true, description = "Shows this text. -h shows the options of JMH.")
+        boolean help;
 
-    /** Runs the benchmarks. The exit code is 1 if one fails, and 2 if the name is unknown. */
-    public static void main(String[] arguments) throws Exception {
+        @Unmatched
+        private List<String> arguments = new ArrayList<>();
+
+        @Override
+        public Integer call() throws IOException {
+            Main.main(arguments.toArray(String[]::new));
+            return 0;
+        }
+    }
+
+    /** Runs the benchmarks. The exit code is 1 if one fails, and 2 if the command line is wrong. */
+    public static void main(String[] arguments) {
+        Application.prepareLibraries();
         // Otherwise the threads of Vert.x or Aeron would keep the process of a failed benchmark alive.
         Thread.currentThread().setUncaughtExceptionHandler((main, failure) -> {
             main.getThreadGroup().uncaughtException(main, failure);
             System.exit(1);
         });
-        if (arguments.length == 0) {
-            PipelineBench.main(arguments);
-            MatchingBench.main(arguments);
-            CoreBench.main(arguments);
-            SequencerBench.main(arguments);
-            return;
-        }
-        String[] rest = Arrays.copyOfRange(arguments, 1, arguments.length);
-        switch (arguments[0]) {
-            case "pipeline" -> PipelineBench.main(rest);
-            case "cache" -> CacheBench.main(rest);
-            case "cluster" -> ClusterBench.main(rest);
-            case "browsers" -> BrowsersBench.main(rest);
-            case "engines" -> EngineBench.main(rest);
-            case "scale" -> ScaleBench.main(rest);
-            case "match" -> MatchingBench.main(rest);
-            case "core" -> CoreBench.main(rest);
-            case "sequencer" -> SequencerBench.main(rest);
-            case "gateway" -> GatewayBench.main(rest);
-            case "fix" -> FixBench.main(rest);
-            case "protocols" -> ProtocolsBench.main(rest);
-            case "reporting" -> ReportingBench.main(rest);
-            case "history" -> HistoryBench.main(rest);
-            case "analyse" -> AnalyseBench.main(rest);
-            case "jmh" -> Main.main(rest);
-            default -> {
-                System.err.println("bourse: bench: '" + arguments[0]
-                        + "' is not a benchmark, allowed are pipeline, cache, cluster, engines, scale, match, core,"
-                        + " sequencer, gateway, fix, protocols, browsers, reporting, history, analyse and jmh");
-                System.exit(2);
-            }
-        }
+        System.exit(CommandLines.of(new Benchmarks()).execute(arguments));
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        new PipelineBench().run();
+        new MatchingBench().call();
+        new CoreBench().call();
+        return new SequencerBench().call();
     }
 }

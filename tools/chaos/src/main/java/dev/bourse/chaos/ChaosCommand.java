@@ -1,116 +1,125 @@
 package dev.bourse.chaos;
 
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.launch.Application;
+import dev.bourse.platform.launch.CommandLines;
 import dev.bourse.platform.telemetry.Logging;
 import dev.bourse.platform.telemetry.LoggingOptions;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
-/**
- * {@code ./bourse chaos}: runs all or selected scenarios and prints a table. The exit code is 2 if a result is wrong.
- */
-public final class ChaosCommand {
-    private static final List<String> USAGE = List.of(
-            "usage: ./bourse chaos [--seconds=N] [--seed=N] [--only=NAME,...] [--rate=N] [--symbols=N]"
-                    + " [--orders=N] [--folder=FOLDER]",
-            "",
-            "  --seconds=60    duration of the ticks in each scenario",
-            "  --rate=100000   ticks a second",
-            "  --symbols=512   instruments",
-            "  --orders=5000   orders a second, for the exchange",
-            "  --seed=1        seed of the ticks, the orders and the random faults",
-            "  --folder=FOLDER folder of the ticks, the expected results and all logs, default logs/chaos",
-            "  --only=NAME     runs only these scenarios:");
-
+/** {@code bourse chaos}: runs all or selected scenarios and prints a table. */
+@Command(
+        name = "bourse chaos",
+        showDefaultValues = true,
+        exitCodeOnInvalidInput = 1,
+        description = {
+            "Kills, pauses and disconnects processes under load, and checks the results.",
+            "The exit code is 2 if a result is wrong."
+        })
+public final class ChaosCommand implements Callable<Integer> {
     private static final int HEAP_MEGABYTES = 512;
 
-    private ChaosCommand() {}
+    private final PrintStream out = System.out;
+
+    @Option(
+            names = "--only",
+            paramLabel = "NAME",
+            split = ",",
+            completionCandidates = Names.class,
+            description = "Runs only these scenarios: ${COMPLETION-CANDIDATES}.")
+    private @Nullable List<String> only;
+
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration of the ticks in each scenario.")
+    private int seconds = 60;
+
+    @Option(names = "--rate", paramLabel = "N", description = "Ticks a second.")
+    private int rate = 100_000;
+
+    @Option(names = "--symbols", paramLabel = "N", description = "Instruments.")
+    private int symbols = 512;
+
+    @Option(names = "--orders", paramLabel = "N", description = "Orders a second, for the exchange.")
+    private int orders = 5_000;
+
+    @Option(names = "--seed", paramLabel = "N", description = "Seed of the ticks, the orders and the random faults.")
+    private long seed = 1;
+
+    @Option(
+            names = "--folder",
+            paramLabel = "FOLDER",
+            description = "Folder of the ticks, the expected results and all logs.")
+    private Path folder = Path.of("logs", "chaos");
+
+    /** The names of all scenarios. */
+    static final class Names implements Iterable<String> {
+        static final List<String> ALL = Stream.of(
+                        Scenario.all(0).stream().map(Scenario::name),
+                        FixScenario.all().stream().map(FixScenario::name),
+                        ExchangeScenario.all().stream().map(ExchangeScenario::name))
+                .flatMap(names -> names)
+                .toList();
+
+        @Override
+        public Iterator<String> iterator() {
+            return ALL.iterator();
+        }
+    }
 
     /** Runs the scenarios and prints their results. */
     public static void main(String[] arguments) {
-        System.setProperty("java.util.concurrent.ForkJoinPool.common.parallelism", "2");
-        System.setProperty("vertx.logger-delegate-factory-class-name", "io.vertx.core.logging.SLF4JLogDelegateFactory");
-        System.setProperty("hazelcast.logging.type", "slf4j");
+        Application.prepareLibraries();
         // Members join and leave all the time, which the observer's own log does not need to report.
         Logging.configure(LoggingOptions.from(Settings.of(Map.of("log.level", "error")), true));
-        System.exit(run(Arrays.asList(arguments), System.out, System.err));
+        System.exit(CommandLines.of(new ChaosCommand()).execute(arguments));
     }
 
-    private static int run(List<String> arguments, PrintStream out, PrintStream err) {
-        Map<String, String> given = new LinkedHashMap<>();
-        for (String argument : arguments) {
-            if (!argument.matches("--(seconds|seed|rate|symbols|orders)=\\d{1,9}|--(only|folder)=.+")) {
-                boolean help = argument.equals("--help") || argument.equals("-h");
-                usage(help ? out : err);
-                return help ? 0 : 1;
-            }
-            int equals = argument.indexOf('=');
-            given.put(argument.substring(2, equals), argument.substring(equals + 1));
-        }
-        long seed = number(given, "seed", 1);
-        List<Scenario> chosen = Scenario.all(seed).stream()
-                .filter(scenario -> isSelected(given, scenario.name()))
+    @Override
+    public Integer call() {
+        List<String> names = Objects.requireNonNullElse(only, Names.ALL);
+        StartFailure.unlessEmpty(names.stream()
+                .filter(name -> !Names.ALL.contains(name))
+                .map(name -> "--only: '" + name + "' is not allowed, allowed are " + String.join(", ", Names.ALL))
+                .toList());
+        List<Scenario> ofAnalysis = Scenario.all(seed).stream()
+                .filter(scenario -> names.contains(scenario.name()))
                 .toList();
         List<ExchangeScenario> ofExchange = ExchangeScenario.all().stream()
-                .filter(scenario -> isSelected(given, scenario.name()))
+                .filter(scenario -> names.contains(scenario.name()))
                 .toList();
-        List<FixScenario> ofFix = FixScenario.all().stream()
-                .filter(scenario -> isSelected(given, scenario.name()))
-                .toList();
-        if (chosen.isEmpty() && ofExchange.isEmpty() && ofFix.isEmpty()) {
-            usage(err);
-            return 1;
+        boolean good = ofAnalysis.isEmpty() || analysis(ofAnalysis);
+        for (FixScenario scenario : FixScenario.all()) {
+            good &= !names.contains(scenario.name()) || fix(scenario);
         }
-        boolean good = chosen.isEmpty() || analysis(given, seed, chosen, out);
-        for (FixScenario scenario : ofFix) {
-            good &= fix(scenario, folder(given), out);
-        }
-        ExchangeSuite exchange =
-                new ExchangeSuite(groupCommands(), folder(given), (int) number(given, "orders", 5_000), seed);
+        ExchangeSuite exchange = new ExchangeSuite(HEAP_MEGABYTES, folder, orders, seed);
         return (ofExchange.isEmpty() || exchange.run(ofExchange, out::println)) && good ? 0 : 2;
     }
 
-    private static boolean analysis(Map<String, String> given, long seed, List<Scenario> chosen, PrintStream out) {
-        TickFile ticks = new TickFile(
-                (int) number(given, "symbols", 512),
-                (int) number(given, "rate", 100_000),
-                (int) number(given, "seconds", 60),
-                seed);
-        return run(new Suite(groupCommands(), ticks, folder(given), out::println), chosen, out);
-    }
-
-    private static boolean fix(FixScenario scenario, Path folder, PrintStream out) {
+    private boolean fix(FixScenario scenario) {
         Optional<String> impossible = CppSeller.impossible();
         if (impossible.isPresent()) {
             out.println(scenario.name() + ": SKIPPED: " + impossible.get());
             return true;
         }
-        List<String> faults = scenario.run(groupCommands(), folder, out::println);
+        List<String> faults = scenario.run(HEAP_MEGABYTES, folder, out::println);
         out.println(scenario.name() + (faults.isEmpty() ? ": exact" : ": WRONG: " + String.join(", ", faults)));
         return faults.isEmpty();
     }
 
-    private static boolean isSelected(Map<String, String> given, String name) {
-        return !given.containsKey("only")
-                || Arrays.asList(given.getOrDefault("only", "").split(",")).contains(name);
-    }
-
-    private static GroupCommands groupCommands() {
-        return GroupCommands.of(HEAP_MEGABYTES);
-    }
-
-    private static Path folder(Map<String, String> given) {
-        return Path.of(given.getOrDefault("folder", "logs/chaos"));
-    }
-
-    private static boolean run(Suite suite, List<Scenario> chosen, PrintStream out) {
+    private boolean analysis(List<Scenario> chosen) {
+        Suite suite = new Suite(HEAP_MEGABYTES, new TickFile(symbols, rate, seconds, seed), folder, out::println);
         Suite.Prepared prepared = suite.prepare();
         List<ScenarioResult> results = new ArrayList<>();
         for (Scenario scenario : chosen) {
@@ -126,22 +135,5 @@ public final class ChaosCommand {
         out.println();
         Suite.table(results).forEach(out::println);
         return results.stream().allMatch(ScenarioResult::good);
-    }
-
-    private static long number(Map<String, String> given, String name, long fallback) {
-        return given.containsKey(name) ? Long.parseLong(given.getOrDefault(name, "")) : fallback;
-    }
-
-    private static void usage(PrintStream to) {
-        USAGE.forEach(to::println);
-        to.println(Scenario.all(0).stream()
-                .map(Scenario::name)
-                .collect(Collectors.joining(", ", "                  ", ",")));
-        to.println(FixScenario.all().stream()
-                .map(FixScenario::name)
-                .collect(Collectors.joining(", ", "                  ", ",")));
-        to.println(ExchangeScenario.all().stream()
-                .map(ExchangeScenario::name)
-                .collect(Collectors.joining(", ", "                  ", "")));
     }
 }

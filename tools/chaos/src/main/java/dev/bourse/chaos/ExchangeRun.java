@@ -1,5 +1,7 @@
 package dev.bourse.chaos;
 
+import dev.bourse.cli.cluster.GroupProcess;
+import dev.bourse.cli.cluster.LocalCluster;
 import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.client.ExchangeAddress;
@@ -7,6 +9,7 @@ import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.output.OutputSource;
 import dev.bourse.exchange.sequencer.NodeOptions;
+import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.process.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +18,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -40,7 +42,7 @@ final class ExchangeRun implements AutoCloseable {
     private final Await await = new Await();
     private final TestEnvironment environment;
     private final Consumer<String> log;
-    private final ClusterProcesses processes;
+    private final ClusterUnderTest processes;
     private final NodePorts ports;
     private final Path nodes;
     private final ExchangeConnection connection;
@@ -57,12 +59,7 @@ final class ExchangeRun implements AutoCloseable {
      * @param log receives a line for each event
      */
     ExchangeRun(
-            GroupCommands commands,
-            Path folder,
-            TestEnvironment environment,
-            int rate,
-            long seed,
-            Consumer<String> log) {
+            int heapMegabytes, Path folder, TestEnvironment environment, int rate, long seed, Consumer<String> log) {
         this.environment = environment;
         this.log = log;
         nodes = folder.resolve("nodes");
@@ -76,7 +73,7 @@ final class ExchangeRun implements AutoCloseable {
         Keyring.make(secrets);
         Map<String, String> settings = settings();
         settings.put("exchange.secrets", secrets.toString());
-        processes = new ClusterProcesses(commands, folder, name -> arguments(settings, node(name)));
+        processes = new ClusterUnderTest(heapMegabytes, folder, environment, name -> arguments(settings, node(name)));
         connection = ExchangeConnection.remote(
                 new ExchangeAddress(ports, secrets, environment.observer().host()),
                 ProcessRole.GATEWAY,
@@ -148,27 +145,23 @@ final class ExchangeRun implements AutoCloseable {
     }
 
     void terminate(int node) {
-        ClusterProcess process = processes.get(name(node));
+        GroupProcess process = processes.get(name(node));
         process.terminate();
-        try {
-            if (!process.ended(END_SECONDS)) {
-                faults.add(name(node) + " did not end within " + END_SECONDS + " s after SIGTERM");
-                process.kill();
-            }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
+        if (!process.awaitEnd(END_SECONDS)) {
+            faults.add(name(node) + " did not end within " + END_SECONDS + " s after SIGTERM");
+            process.kill();
         }
     }
 
     /** Restarts a node that was killed or has ended, and waits until it is ready. */
     void restart(int node) {
-        processes.start(name(node), location(node));
+        processes.start(name(node));
         awaitReady(node);
     }
 
     /** Waits for the end of a node that was paused for too long to continue, and restarts it. */
     void restartAfterEnd(int node) {
-        ClusterProcess process = processes.get(name(node));
+        GroupProcess process = processes.get(name(node));
         if (!await.until(() -> !process.isAlive(), END_SECONDS)) {
             faults.add(name(node) + " did not end within " + END_SECONDS + " s after a long pause");
             process.kill();
@@ -186,7 +179,7 @@ final class ExchangeRun implements AutoCloseable {
     }
 
     void startAll() {
-        IntStream.range(0, NODES).forEach(node -> processes.start(name(node), location(node)));
+        IntStream.range(0, NODES).forEach(node -> processes.start(name(node)));
         IntStream.range(0, NODES).forEach(this::awaitReady);
     }
 
@@ -237,7 +230,7 @@ final class ExchangeRun implements AutoCloseable {
     }
 
     private void awaitReady(int node) {
-        ClusterProcess process = processes.get(name(node));
+        GroupProcess process = processes.get(name(node));
         if (!await.until(() -> process.isReady() || !process.isAlive(), START_SECONDS) || !process.isAlive()) {
             faults.add(name(node) + " is not ready: " + process.readiness());
         }
@@ -245,8 +238,9 @@ final class ExchangeRun implements AutoCloseable {
 
     private void awaitOrThrow(BooleanSupplier condition) {
         if (!await.until(condition, START_SECONDS)) {
-            throw new IllegalStateException("the exchange is not available: " + load.answered() + " of " + load.sent()
-                    + " commands answered, " + load.state() + "; " + processes.unready());
+            throw new IllegalStateException(
+                    "the exchange is not available: " + load.answered() + " of " + load.sent() + " commands answered, "
+                            + load.state() + "; " + processes.cluster().unready());
         }
     }
 
@@ -257,20 +251,15 @@ final class ExchangeRun implements AutoCloseable {
     }
 
     private Map<String, String> settings() {
-        Map<String, String> settings = new LinkedHashMap<>();
-        int port = FreePorts.firstOf(1) + 1;
+        Map<String, String> settings = LocalCluster.isolated(ports.hosts());
         settings.put("exchange.members", String.valueOf(NODES));
         settings.put("exchange.hosts", String.join(",", ports.hosts()));
         settings.put("exchange.port", String.valueOf(ports.base()));
-        settings.put("cluster.name", "chaos-" + UUID.randomUUID());
-        settings.put("cluster.port", String.valueOf(port));
-        settings.put("cluster.members", ClusterProcesses.seeds(ports.hosts(), port));
         return settings;
     }
 
     private List<String> arguments(Map<String, String> settings, int node) {
-        List<String> arguments = new ArrayList<>();
-        settings.forEach((key, value) -> arguments.add("--" + key + "=" + value));
+        List<String> arguments = SettingSources.asArguments(settings);
         arguments.add("--exchange.node=" + node);
         arguments.add("--exchange.directory=" + directory(node));
         return arguments;

@@ -11,12 +11,12 @@ import java.util.function.Consumer;
 /**
  * Runs scenarios of the exchange, each with three new nodes.
  *
- * @param groupCommands commands that start the nodes
+ * @param heapMegabytes heap of each process
  * @param folder folder of the logs and, during a run, of the nodes' directories
  * @param rate orders a second
  * @param seed seed of the orders
  */
-record ExchangeSuite(GroupCommands groupCommands, Path folder, int rate, long seed) {
+record ExchangeSuite(int heapMegabytes, Path folder, int rate, long seed) {
 
     /**
      * Runs scenarios and logs their progress.
@@ -47,7 +47,7 @@ record ExchangeSuite(GroupCommands groupCommands, Path folder, int rate, long se
         try {
             Files.createDirectories(logs);
             try (ExchangeRun run = new ExchangeRun(
-                    groupCommands,
+                    heapMegabytes,
                     logs,
                     scenario.environment(),
                     rate,

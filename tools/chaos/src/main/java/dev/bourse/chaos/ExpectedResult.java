@@ -1,6 +1,7 @@
 package dev.bourse.chaos;
 
 import dev.bourse.cli.analyse.AnalyseCommand;
+import dev.bourse.platform.launch.CommandLines;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import picocli.CommandLine;
 
 /**
  * The result of {@code analyse} for a file, which the cluster is expected to produce as well.
@@ -43,7 +43,7 @@ record ExpectedResult(
     /** Runs {@code analyse} with the built-in engines, and with a further one if there is one. */
     static ExpectedResult of(Path file, Path folder, Optional<Path> engine) {
         StringWriter out = new StringWriter();
-        int code = new CommandLine(new AnalyseCommand())
+        int code = CommandLines.of(new AnalyseCommand())
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(out))
                 .execute(
@@ -58,9 +58,7 @@ record ExpectedResult(
                         DERIVED_INTERVAL,
                         "--engines",
                         "range,crossover,reversion"
-                                + engine.map(own -> "," + own).orElse(""),
-                        "--warm-up",
-                        "0");
+                                + engine.map(own -> "," + own).orElse(""));
         if (code != 0) {
             throw new IllegalStateException("analyse ended with code " + code + ": " + out);
         }

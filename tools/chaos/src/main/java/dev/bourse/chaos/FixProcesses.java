@@ -1,5 +1,8 @@
 package dev.bourse.chaos;
 
+import dev.bourse.cli.cluster.GroupName;
+import dev.bourse.cli.cluster.GroupProcess;
+import dev.bourse.cli.cluster.LocalCluster;
 import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.sequencer.NodeOptions;
@@ -28,31 +31,36 @@ final class FixProcesses implements AutoCloseable {
     private final int gatewayPort = FreePorts.firstOf(1) + 1;
 
     private final EmbeddedPostgres database;
-    private final ClusterProcesses cluster;
+    private final ClusterUnderTest processes;
 
-    FixProcesses(GroupCommands commands, Path folder, int nodes, int acceptors) {
+    FixProcesses(int heapMegabytes, Path folder, int nodes, int acceptors) {
         this.nodes = nodes;
         this.acceptors = acceptors;
         data = folder.resolve("data");
         exchangePort = FreePorts.firstOf(nodes * NodePorts.OF_A_NODE);
         database = EmbeddedPostgres.at(data.resolve("postgres"), gatewayPort + 1);
-        cluster = new ClusterProcesses(commands, folder, this::arguments);
+        processes = new ClusterUnderTest(heapMegabytes, folder, TestEnvironment.PLAIN, this::arguments);
     }
 
     /** Starts all processes and opens the market. */
     FixMarket start() {
         Keyring.make(data.resolve("secrets"));
-        IntStream.range(0, nodes).forEach(node -> cluster.start("exchange-" + node, ProcessLocation.LOCAL));
+        IntStream.range(0, nodes).forEach(node -> processes.start("exchange-" + node));
         database.start();
-        cluster.start("gateway-0", ProcessLocation.LOCAL);
+        processes.start("gateway-0");
         await(() -> Files.exists(data.resolve("secret")));
-        IntStream.range(0, acceptors).forEach(acceptor -> cluster.start("fix-" + acceptor, ProcessLocation.LOCAL));
-        await(cluster::allReady);
+        IntStream.range(0, acceptors).forEach(acceptor -> processes.start("fix-" + acceptor));
+        await(cluster()::allReady);
         return new FixMarket(gatewayPort, password);
     }
 
-    ClusterProcesses cluster() {
-        return cluster;
+    LocalCluster cluster() {
+        return processes.cluster();
+    }
+
+    /** Starts a process again that was killed. */
+    void restart(String name) {
+        processes.start(name);
     }
 
     EmbeddedPostgres database() {
@@ -67,14 +75,14 @@ final class FixProcesses implements AutoCloseable {
     }
 
     List<String> leaders() {
-        return cluster.names().stream()
-                .filter(name -> cluster.metric(name, "bourse_exchange_leader") > 0)
+        return processes.names().stream()
+                .filter(name -> processes.metric(name, "bourse_exchange_leader") > 0)
                 .toList();
     }
 
     @Override
     public void close() {
-        cluster.close();
+        processes.close();
         database.close();
         for (int node = 0; node < nodes; node++) {
             NodeOptions options = NodeOptions.local(data.resolve("exchange-" + node), node, nodes, exchangePort);
@@ -84,15 +92,17 @@ final class FixProcesses implements AutoCloseable {
     }
 
     private void await(BooleanSupplier condition) {
-        BooleanSupplier died = () -> !cluster.names().stream().map(cluster::get).allMatch(ClusterProcess::isAlive);
+        BooleanSupplier died =
+                () -> !processes.names().stream().map(processes::get).allMatch(GroupProcess::isAlive);
         if (!new Await().until(() -> died.getAsBoolean() || condition.getAsBoolean(), START_SECONDS)
                 || died.getAsBoolean()) {
-            throw new IllegalStateException("the processes did not start: " + cluster.unready());
+            throw new IllegalStateException(
+                    "the processes did not start: " + cluster().unready());
         }
     }
 
     private List<String> arguments(String name) {
-        String group = ClusterProcesses.group(name);
+        String group = GroupName.of(name).toString();
         int number = Integer.parseInt(name.substring(group.length() + 1));
         List<String> arguments = new ArrayList<>(List.of(
                 "--cluster.join=false",

@@ -1,5 +1,6 @@
 package dev.bourse.chaos;
 
+import dev.bourse.cli.cluster.GroupProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -44,13 +45,13 @@ final class FixRun {
     }
 
     void kill(String name) {
-        ClusterProcess process = processes.cluster().get(name);
+        GroupProcess process = processes.cluster().get(name);
         process.kill();
         require(name + " has ended", () -> !process.isAlive());
     }
 
     void restart(String name) {
-        processes.cluster().restart(name);
+        processes.restart(name);
         require(name + " is ready", processes.cluster().get(name)::isReady);
     }
 

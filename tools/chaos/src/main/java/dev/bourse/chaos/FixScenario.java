@@ -50,11 +50,12 @@ record FixScenario(String name, int nodes, int acceptors, Consumer<FixRun> scrip
     }
 
     /** Runs the scenario, and returns the faults in its result. */
-    List<String> run(GroupCommands commands, Path folder, Consumer<String> log) {
+    List<String> run(int heapMegabytes, Path folder, Consumer<String> log) {
         Path logs = folder.resolve(name).toAbsolutePath();
         log.accept(name + ": starting, logs in " + logs);
         IoUtil.delete(logs.toFile(), true);
-        try (FixProcesses processes = new FixProcesses(commands, Files.createDirectories(logs), nodes, acceptors)) {
+        try (FixProcesses processes =
+                new FixProcesses(heapMegabytes, Files.createDirectories(logs), nodes, acceptors)) {
             Path program = CppSeller.build(logs);
             FixMarket market = processes.start();
             FixMarket.Login buyerLogin = market.trader("buyer");

@@ -18,19 +18,6 @@ final class HttpProbe {
         return call("GET", address, "", "", TIMEOUT_MILLIS);
     }
 
-    /** The body of the response, whatever its status. */
-    static String text(String address) {
-        try {
-            HttpURLConnection connection = open(address);
-            boolean good = connection.getResponseCode() < HttpURLConnection.HTTP_BAD_REQUEST;
-            try (InputStream in = good ? connection.getInputStream() : connection.getErrorStream()) {
-                return in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            }
-        } catch (IOException none) {
-            return "no response";
-        }
-    }
-
     /** Posts JSON with a token. Returns whether the request succeeded. */
     static boolean post(String address, String token, String json) {
         return call("POST", address, token, json, TIMEOUT_MILLIS).isPresent();

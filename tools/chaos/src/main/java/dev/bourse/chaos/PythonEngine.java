@@ -29,7 +29,10 @@ final class PythonEngine {
     /** The classification process that runs the engine. A former one may still have an idle Python process. */
     static String host(ScenarioRun run) {
         return Stream.of("classification-1", "classification-2")
-                .max(Comparator.comparing(name -> run.processes().get(name).children().stream()
+                .max(Comparator.comparing(name -> run.processes()
+                        .get(name)
+                        .process()
+                        .children()
                         .flatMap(python -> python.info().startInstant().stream())
                         .findFirst()
                         .orElse(Instant.MIN)))
@@ -41,6 +44,7 @@ final class PythonEngine {
         long before = run.processes().metric(RESTARTS);
         run.processes()
                 .get(host(run))
+                .process()
                 .children()
                 .forEach(python -> Program.run("kill", "-" + signal, String.valueOf(python.pid())));
         run.awaitOrThrow(() -> run.processes().metric(RESTARTS) > before);

@@ -1,5 +1,6 @@
 package dev.bourse.chaos;
 
+import dev.bourse.cli.cluster.GroupName;
 import dev.bourse.platform.process.Program;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -77,7 +78,7 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
     static Scenario brief() {
         return new Scenario("brief", Needs.NOTHING, run -> {
             for (String name : List.of("state-1", "data-1", "classification-1", "web-1")) {
-                run.injectFault("SIGKILL " + ClusterProcesses.group(name), () -> run.kill(name));
+                run.injectFault("SIGKILL " + GroupName.of(name), () -> run.kill(name));
                 run.remove(name);
             }
         });
@@ -141,7 +142,7 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
 
     private static void killAndRestart(ScenarioRun run, String name) {
         run.awaitRecovery();
-        run.injectFault("SIGKILL " + ClusterProcesses.group(name), () -> run.kill(name));
+        run.injectFault("SIGKILL " + GroupName.of(name), () -> run.kill(name));
         run.restart(name);
     }
 
@@ -195,7 +196,7 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
     }
 
     private static void freeze(ScenarioRun run, String name, long millis) {
-        run.injectFault("SIGSTOP " + ClusterProcesses.group(name), () -> {
+        run.injectFault("SIGSTOP " + GroupName.of(name), () -> {
             run.processes().get(name).signal("STOP");
             run.sleep(millis);
             run.processes().get(name).signal("CONT");

@@ -67,7 +67,7 @@ record ScenarioResult(
             ExpectedResult expectedResult,
             Observer observer,
             Map<String, String> states,
-            ClusterProcesses processes,
+            ClusterUnderTest processes,
             Map<String, List<Long>> stalls) {
         List<String> faults = new ArrayList<>();
         Observer.Count seen = observer.count();
@@ -78,8 +78,14 @@ record ScenarioResult(
                 "signals: " + seen.signals() + " received, " + expected + " expected");
         check(faults, seen.repeated() == 0, seen.repeated() + " batches of signals arrived twice");
         check(faults, seen.missing() == 0, seen.missing() + " batches of signals are no longer in the log");
-        new Await().until(() -> processes.news().faults(processes.pages()).isEmpty(), NEWS_SECONDS);
-        faults.addAll(processes.news().faults(processes.pages()));
+        new Await()
+                .until(
+                        () -> processes
+                                .news()
+                                .faults(processes.cluster().pages())
+                                .isEmpty(),
+                        NEWS_SECONDS);
+        faults.addAll(processes.news().faults(processes.cluster().pages()));
         compareSignals(expectedResult, observer, faults);
         compareStates(expectedResult, states, faults);
         long[] ticks = compareBars(expectedResult, processes, faults);
@@ -126,7 +132,7 @@ record ScenarioResult(
      *
      * @return number of missing ticks and number of repeated ticks
      */
-    private static long[] compareBars(ExpectedResult expectedResult, ClusterProcesses processes, List<String> faults) {
+    private static long[] compareBars(ExpectedResult expectedResult, ClusterUnderTest processes, List<String> faults) {
         long lost = 0;
         long twice = 0;
         int number = 0;

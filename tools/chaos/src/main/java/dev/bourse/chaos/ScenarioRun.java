@@ -1,10 +1,12 @@
 package dev.bourse.chaos;
 
+import dev.bourse.cli.cluster.GroupName;
+import dev.bourse.cli.cluster.LocalCluster;
 import dev.bourse.platform.cluster.ClusterOptions;
 import dev.bourse.platform.cluster.Membership;
 import dev.bourse.platform.cluster.member.ProcessIdentity;
+import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.config.Settings;
-import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
@@ -14,14 +16,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,7 +43,7 @@ final class ScenarioRun implements AutoCloseable {
     private final Await await = new Await();
     private final TestEnvironment environment;
     private final TickFile ticks;
-    private final ClusterProcesses processes;
+    private final ClusterUnderTest processes;
     private final Membership membership;
     private final Observer observer;
     private final Consumer<String> log;
@@ -58,7 +58,7 @@ final class ScenarioRun implements AutoCloseable {
      * @param log receives a line for each event
      */
     ScenarioRun(
-            GroupCommands groupCommands,
+            int heapMegabytes,
             Path file,
             TickFile ticks,
             Path folder,
@@ -69,22 +69,17 @@ final class ScenarioRun implements AutoCloseable {
         this.ticks = ticks;
         this.environment = environment;
         this.log = log;
-        String name = "chaos-" + UUID.randomUUID();
-        int port = FreePorts.firstOf(1) + 1;
-        Map<String, String> cluster = new LinkedHashMap<>();
-        cluster.put("cluster.name", name);
+        Map<String, String> cluster = LocalCluster.isolated(environment.hosts());
         cluster.put("cluster.config", clusterXml.toAbsolutePath().toString());
-        cluster.put("cluster.port", String.valueOf(port));
+
         // Nine processes share this machine. More partitions would leave no processor free for a failover.
         cluster.put("cluster.partitions", String.valueOf(PARTITIONS));
         cluster.put("cluster.backup-apart", environment.backupApart());
         // Large enough for the observer to read every signal, even if it was busy for half a minute.
         cluster.put("log.signals-megabytes", "4");
         cluster.put("cluster.minimum", String.valueOf((2 * GROUPS.size() + 1) / 2 + 1));
-        cluster.put(
-                "cluster.members",
-                environment.hosts().stream().map(host -> host + ":" + port).collect(Collectors.joining(",")));
-        processes = new ClusterProcesses(groupCommands, folder, process -> settings(cluster, process, file, folder));
+        processes = new ClusterUnderTest(
+                heapMegabytes, folder, environment, process -> settings(cluster, process, file, folder));
         try {
             membership = join(cluster, environment.observer());
             observer = get(Observer.on(membership.node()));
@@ -96,23 +91,22 @@ final class ScenarioRun implements AutoCloseable {
     }
 
     private List<String> settings(Map<String, String> cluster, String process, Path file, Path folder) {
-        List<String> settings = new ArrayList<>();
-        cluster.forEach((key, value) -> settings.add("--" + key + "=" + value));
-        if (ClusterProcesses.group(process).equals("data")) {
+        List<String> settings = SettingSources.asArguments(cluster);
+        if (GroupName.of(process) == GroupName.DATA) {
             settings.addAll(environment.feedSettings(file));
             environment.disk().ifPresent(disk -> settings.add("--data.rejects.file=" + disk.resolve(process)));
         }
-        if (ClusterProcesses.group(process).equals("classification")) {
+        if (GroupName.of(process) == GroupName.CLASSIFICATION) {
             settings.addAll(environment.classificationSettings());
             environment.disk().ifPresent(disk -> {
                 settings.add("--classification.log=signals");
                 settings.add("--classification.log-file=" + disk.resolve(process));
             });
         }
-        if (List.of("state", "classification").contains(ClusterProcesses.group(process))) {
+        if (List.of(GroupName.STATE, GroupName.CLASSIFICATION).contains(GroupName.of(process))) {
             settings.add("--" + ExpectedResult.INDICATORS);
         }
-        if (ClusterProcesses.group(process).equals("state")) {
+        if (GroupName.of(process) == GroupName.STATE) {
             settings.addAll(List.of("--" + ExpectedResult.DERIVED, "--" + ExpectedResult.DERIVED_INTERVAL));
         }
         settings.add("--log.file=" + environment.disk().orElse(folder).resolve(process + "-own.log"));
@@ -143,11 +137,11 @@ final class ScenarioRun implements AutoCloseable {
         namesExceptData().forEach(this::awaitJoined);
         start("data-1");
         start("data-2");
-        awaitOrThrow(processes::allReady);
+        awaitOrThrow(processes.cluster()::allReady);
         environment.startFeed(ticks.seconds());
         awaitOrThrow(() -> observer.count().signals() > 0);
         feedStart = Clock.SYSTEM.millis();
-        processes.news().start(processes::pages, ticks.seconds());
+        processes.news().start(processes.cluster()::pages, ticks.seconds());
         report("all processes are running and signals arrive");
     }
 
@@ -157,12 +151,13 @@ final class ScenarioRun implements AutoCloseable {
 
     void awaitOrThrow(BooleanSupplier condition) {
         if (!await.until(condition, START_SECONDS)) {
-            throw new IllegalStateException("the cluster did not start: " + processes.unready());
+            throw new IllegalStateException(
+                    "the cluster did not start: " + processes.cluster().unready());
         }
     }
 
     void start(String name) {
-        processes.start(name, environment.locationOf(name));
+        processes.start(name);
     }
 
     /** Waits until a share of the feed's duration has passed. */
@@ -194,7 +189,10 @@ final class ScenarioRun implements AutoCloseable {
 
     /** Waits until all partitions work again, so that a previous stall does not count for the next fault. */
     void awaitRecovery() {
-        await.until(() -> observer.longestCurrentPause() < MAX_PAUSE_MILLIS && processes.allReady(), RECOVERY_SECONDS);
+        await.until(
+                () -> observer.longestCurrentPause() < MAX_PAUSE_MILLIS
+                        && processes.cluster().allReady(),
+                RECOVERY_SECONDS);
     }
 
     /** Whether a share of the feed's duration has not passed yet. */
@@ -214,7 +212,7 @@ final class ScenarioRun implements AutoCloseable {
         }
     }
 
-    ClusterProcesses processes() {
+    ClusterUnderTest processes() {
         return processes;
     }
 
@@ -224,7 +222,7 @@ final class ScenarioRun implements AutoCloseable {
 
     /** Restarts a process that was killed or has ended, and waits until it is ready. */
     void restart(String name) {
-        processes.restart(name);
+        processes.start(name);
         awaitReady(name);
     }
 
@@ -236,19 +234,15 @@ final class ScenarioRun implements AutoCloseable {
 
     void terminate(String name) {
         processes.get(name).terminate();
-        try {
-            if (!processes.get(name).ended(END_SECONDS)) {
-                report(name + " did not end within " + END_SECONDS + " s after SIGTERM and is killed");
-                kill(name);
-            }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
+        if (!processes.get(name).awaitEnd(END_SECONDS)) {
+            report(name + " did not end within " + END_SECONDS + " s after SIGTERM and is killed");
+            kill(name);
         }
     }
 
     /** Removes a dead process that is not restarted. */
     void remove(String name) {
-        processes.remove(name);
+        processes.cluster().remove(name);
     }
 
     TestEnvironment environment() {
@@ -269,7 +263,7 @@ final class ScenarioRun implements AutoCloseable {
         report(processes.news().accepted() + " news items were accepted");
         // Repeated signals would arrive now. Restarted partitions answer after they are up to date.
         await.sleep(3_000);
-        await.until(processes::allReady, RECOVERY_SECONDS);
+        await.until(processes.cluster()::allReady, RECOVERY_SECONDS);
         long missed = processes.metric("bourse_batches_lost_total{stage=\"signals\"");
         if (missed > 0) {
             report("web processes missed " + missed + " batches of signals that are no longer in the log");

@@ -2,17 +2,16 @@ package dev.bourse.chaos;
 
 import dev.bourse.classification.python.PythonOptions;
 import dev.bourse.classification.registry.EngineCommand;
+import dev.bourse.platform.launch.CommandLines;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedRedis;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -29,13 +28,15 @@ final class StoredEngine implements TestEnvironment {
         this.payload = payload;
         this.folder = folder;
         this.redis = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp()).start();
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        PrintStream text = new PrintStream(output, true, StandardCharsets.UTF_8);
-        if (EngineCommand.run(
-                        List.of("put", ID, payload.toString(), "--redis.url=" + redis.url()), Map.of(), text, text)
+        StringWriter output = new StringWriter();
+        PrintWriter text = new PrintWriter(output, true);
+        if (CommandLines.of(new EngineCommand())
+                        .setOut(text)
+                        .setErr(text)
+                        .execute("put", ID, payload.toString(), "--redis.url=" + redis.url())
                 != 0) {
             redis.close();
-            throw new IOException(output.toString(StandardCharsets.UTF_8));
+            throw new IOException(output.toString());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.bourse.chaos;
 
+import dev.bourse.platform.launch.Application;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,12 +13,12 @@ import java.util.function.Consumer;
 /**
  * The ticks and the cluster configuration with which scenarios run, each in a new cluster.
  *
- * @param groupCommands commands that start the processes
+ * @param heapMegabytes heap of each process
  * @param ticks generated ticks
  * @param folder folder of the ticks, the expected result and all logs
  * @param log receives a line for each event
  */
-record Suite(GroupCommands groupCommands, TickFile ticks, Path folder, Consumer<String> log) {
+record Suite(int heapMegabytes, TickFile ticks, Path folder, Consumer<String> log) {
 
     /** Writes the ticks and computes the expected result. */
     Prepared prepare() {
@@ -49,11 +50,11 @@ record Suite(GroupCommands groupCommands, TickFile ticks, Path folder, Consumer<
             try {
                 Files.createDirectories(logs);
                 try (ScenarioRun run = new ScenarioRun(
-                        suite.groupCommands(),
+                        suite.heapMegabytes(),
                         file,
                         suite.ticks(),
                         logs,
-                        GroupCommands.clusterXml(logs, scenario.heartbeatTimeoutSeconds()),
+                        clusterXml(logs, scenario.heartbeatTimeoutSeconds()),
                         scenario.environment(logs),
                         line -> suite.log().accept(scenario.name() + ": " + line))) {
                     scenario.start().accept(run);
@@ -90,5 +91,16 @@ record Suite(GroupCommands groupCommands, TickFile ticks, Path folder, Consumer<
                                 .toList()))));
         results.forEach(result -> result.faults().forEach(fault -> lines.add(result.name() + ": " + fault)));
         return lines;
+    }
+
+    /** Writes the repository's {@code cluster.xml} with another time after which a silent member is removed. */
+    private static Path clusterXml(Path folder, int heartbeatTimeoutSeconds) throws IOException {
+        String before = Files.readString(Application.root().resolve("cluster.xml"));
+        String after = before.replaceFirst(
+                "(<property name=\"hazelcast.max.no.heartbeat.seconds\">)\\d+<", "$1" + heartbeatTimeoutSeconds + "<");
+        if (after.equals(before) && !before.contains(">" + heartbeatTimeoutSeconds + "<")) {
+            throw new IOException("cluster.xml does not set hazelcast.max.no.heartbeat.seconds");
+        }
+        return Files.writeString(folder.resolve("cluster.xml"), after);
     }
 }

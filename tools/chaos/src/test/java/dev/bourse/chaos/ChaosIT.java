@@ -2,12 +2,10 @@ package dev.bourse.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.platform.process.GroupJars;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -18,6 +16,7 @@ import org.slf4j.LoggerFactory;
  * that {@code analyse} computes from the same file.
  */
 class ChaosIT {
+    private static final int HEAP_MEGABYTES = 384;
     private static final Logger LOG = LoggerFactory.getLogger(ChaosIT.class);
     private static final TickFile TICKS = new TickFile(64, 10_000, 20, 20_261_122);
 
@@ -26,13 +25,10 @@ class ChaosIT {
 
     @Test
     void killedProcessesNeitherLoseNorRepeatTicksAndSignals() {
-        GroupCommands groupCommands = GroupCommands.of(384);
-        ScenarioRun.GROUPS.forEach(group ->
-                Assumptions.assumeTrue(GroupJars.find(group).isPresent(), "the fat jar of " + group + " is missing"));
         List<String> log = Collections.synchronizedList(new ArrayList<>());
 
         ScenarioResult result =
-                new Suite(groupCommands, TICKS, folder, log::add).prepare().run(Scenario.brief());
+                new Suite(HEAP_MEGABYTES, TICKS, folder, log::add).prepare().run(Scenario.brief());
 
         assertThat(result.faults()).as("%s", log).isEmpty();
         assertThat(result.stalls())

@@ -2,11 +2,9 @@ package dev.bourse.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.platform.process.GroupJars;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,13 +23,10 @@ class ExchangeFailureIT {
     @DisplayName("If the leader is killed during a snapshot and its successor is frozen, no order is lost or repeated,"
             + " and all nodes have the same outputs and state")
     void survivesAKillAndAFreeze() {
-        GroupCommands groupCommands = GroupCommands.of(HEAP_MEGABYTES);
-        Assumptions.assumeTrue(
-                GroupJars.find("exchange").isPresent(), "the fat jar of exchange is missing: run this test by verify");
         List<String> log = new ArrayList<>();
 
         ExchangeResult result =
-                new ExchangeSuite(groupCommands, folder, ORDERS_A_SECOND, 1).run(ExchangeScenario.brief(), log::add);
+                new ExchangeSuite(HEAP_MEGABYTES, folder, ORDERS_A_SECOND, 1).run(ExchangeScenario.brief(), log::add);
 
         assertThat(result.faults()).as(String.join("\n", log)).isEmpty();
         assertThat(result.stalls()).containsOnlyKeys("SIGKILL of the leader", "SIGSTOP of the leader");

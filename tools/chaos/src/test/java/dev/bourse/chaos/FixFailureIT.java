@@ -1,9 +1,7 @@
 package dev.bourse.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.bourse.platform.process.GroupJars;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,11 +20,10 @@ class FixFailureIT {
     @Test
     @Timeout(600)
     void banzaiAndACppClientGetEachReportOnceThroughAKillOfEveryProcess() {
-        assumeTrue(GroupJars.find("fix").isPresent(), "the jar of fix is missing: run this test by verify");
         CppSeller.impossible().ifPresent(Assumptions::abort);
         List<String> log = new ArrayList<>();
 
-        List<String> faults = FixScenario.restart().run(GroupCommands.of(HEAP_MEGABYTES), folder, log::add);
+        List<String> faults = FixScenario.restart().run(HEAP_MEGABYTES, folder, log::add);
 
         assertThat(faults).as(String.join("\n", log)).isEmpty();
     }

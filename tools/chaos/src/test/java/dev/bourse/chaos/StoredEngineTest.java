@@ -3,6 +3,7 @@ package dev.bourse.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.cli.analyse.AnalyseCommand;
+import dev.bourse.platform.launch.CommandLines;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 class StoredEngineTest {
     @Test
@@ -18,7 +18,7 @@ class StoredEngineTest {
         String rows = "time,price,size\n" + "@,10,1\n".repeat(20) + "@,5,1\n@,6,1\n@,30,1\n";
         Path file = Files.writeString(folder.resolve("A.csv"), rows.replace("@", "2026-03-02T10:00:00Z"));
 
-        int code = new CommandLine(new AnalyseCommand())
+        int code = CommandLines.of(new AnalyseCommand())
                 .setOut(new PrintWriter(Writer.nullWriter()))
                 .execute(
                         file.toString(),

@@ -1,47 +1,152 @@
 package dev.bourse.cli;
 
+import dev.bourse.classification.registry.EngineCommand;
 import dev.bourse.cli.analyse.AnalyseCommand;
-import dev.bourse.cli.analyse.Rehearsal;
 import dev.bourse.cli.backtest.BacktestCommand;
+import dev.bourse.cli.cluster.RunsGroups;
 import dev.bourse.cli.configure.ConfigCommand;
 import dev.bourse.cli.report.ReportCommand;
 import dev.bourse.cli.restore.RestoreCommand;
+import dev.bourse.cli.start.RunCommand;
+import dev.bourse.cli.start.StartCommand;
 import dev.bourse.cli.status.StatusCommand;
-import dev.bourse.cli.supervise.SuperviseCommand;
+import dev.bourse.exchange.commandfile.MatchTool;
+import dev.bourse.exchange.replay.JournalTool;
+import dev.bourse.exchange.replay.ReplayTool;
+import dev.bourse.exchange.sequencer.ExportTool;
+import dev.bourse.history.SqlCommand;
 import dev.bourse.marketdata.multicast.MulticastCommand;
 import dev.bourse.platform.launch.Application;
-import dev.bourse.standalone.StandaloneApplication;
-import dev.bourse.standalone.trading.TradingGroup;
-import java.util.Arrays;
+import dev.bourse.platform.launch.CommandLines;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
-/** The main class of the command line. */
-public final class Bourse {
+/** The program {@code bourse}, which has all commands. The script of that name builds it and starts it. */
+@Command(
+        name = "bourse",
+        description = "A stock exchange with real-time analysis of markets.",
+        synopsisSubcommandLabel = "COMMAND",
+        exitCodeOnInvalidInput = 1,
+        footer = {
+            "",
+            "Settings are options such as --web.port=8081, environment variables such as BOURSE_WEB_PORT, or lines of"
+                    + " a file (--config FILE). './bourse run --help' lists them. BOURSE_HEAP sets the largest heap"
+                    + " of a process, 1g by default. BOURSE_JAVA_OPTIONS adds flags for the JVM."
+        })
+public final class Bourse implements Runnable {
+    /** The commands under their headings in the help. */
+    private static final List<Section> COMMANDS = List.of(
+            new Section(
+                    "Run Bourse",
+                    List.of(
+                            RunCommand.class,
+                            StartCommand.class,
+                            ConfigCommand.class,
+                            StatusCommand.class,
+                            MulticastCommand.class,
+                            EngineCommand.class,
+                            SqlCommand.class,
+                            ReportCommand.class)),
+            new Section(
+                    "Work with files",
+                    List.of(
+                            AnalyseCommand.class,
+                            BacktestCommand.class,
+                            MatchTool.class,
+                            JournalTool.class,
+                            ReplayTool.class,
+                            ExportTool.class,
+                            RestoreCommand.class)),
+            new Section("Get help", List.of(HelpCommand.class, CompletionCommand.class)));
+
+    /** The section of a command's help that lists its settings. */
+    public static final String SETTINGS_SECTION = "settings";
+
+    private record Section(String heading, List<? extends Class<?>> commands) {}
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Option(names = "--version", versionHelp = true, description = "Shows the version.")
+    boolean version;
+
     private Bourse() {}
 
-    /**
-     * Runs all groups until the process is ended, or a command if the first argument is its name: {@code analyse}
-     * analyses a file, {@code backtest} trades in it, {@code rehearse} trains the AOT cache of both, {@code supervise}
-     * runs a cluster of processes, {@code status} shows the state of a cluster, {@code config} shows and changes the
-     * configuration, {@code report} prints a report, {@code restore} restores an archive, {@code trading} runs the
-     * services of a supervised exchange.
-     *
-     * <p>If the exchange cannot continue, the process ends with exit code 3.
-     */
+    /** Runs a command. The process ends with its exit code, unless the command has started groups in it. */
     public static void main(String[] arguments) {
-        String command = arguments.length == 0 ? "" : arguments[0];
-        String[] rest = arguments.length == 0 ? arguments : Arrays.copyOfRange(arguments, 1, arguments.length);
-        switch (command) {
-            case "analyse" -> AnalyseCommand.main(rest);
-            case "rehearse" -> Rehearsal.run();
-            case "backtest" -> BacktestCommand.main(rest);
-            case "restore" -> RestoreCommand.main(rest);
-            case "report" -> ReportCommand.main(rest);
-            case "supervise" -> SuperviseCommand.main(rest);
-            case "trading" -> Application.main(rest, TradingGroup.withRemoteExchange());
-            case "status" -> StatusCommand.main(rest);
-            case "multicast" -> System.exit(MulticastCommand.run(rest));
-            case "config" -> ConfigCommand.main(rest);
-            default -> StandaloneApplication.main(arguments);
+        int code = commandLine(arguments).execute(arguments);
+        if (code != Application.RUNNING) {
+            System.exit(code);
         }
+    }
+
+    /**
+     * The program for these arguments. If the first one names a command, the program has only that command, because
+     * reading the options of all would load the classes of all.
+     */
+    public static CommandLine commandLine(String... arguments) {
+        List<Class<?>> all = COMMANDS.stream()
+                .<Class<?>>flatMap(section -> section.commands().stream())
+                .toList();
+        List<Class<?>> named = all.stream()
+                .filter(command -> arguments.length > 0 && name(command).equals(arguments[0]))
+                .filter(command -> !command.getAnnotation(Command.class).helpCommand())
+                .toList();
+        CommandSpec program = CommandSpec.forAnnotatedObject(new Bourse());
+        program.version("Bourse "
+                + Objects.requireNonNullElse(Bourse.class.getPackage().getImplementationVersion(), "in development"));
+        (named.isEmpty() ? all : named)
+                .forEach(command -> program.addSubcommand(name(command), new CommandLine(command)));
+
+        CommandLine line = CommandLines.of(program);
+        Map<String, IHelpSectionRenderer> sections = new HashMap<>(line.getHelpSectionMap());
+        sections.put(
+                SETTINGS_SECTION,
+                help -> help.commandSpec().userObject() instanceof RunsGroups command
+                        ? command.groups()
+                                .map(groups -> "\n" + Application.help(groups))
+                                .orElse("")
+                        : "");
+        List<String> order = new ArrayList<>(line.getHelpSectionKeys());
+        order.add(SETTINGS_SECTION);
+        line.setHelpSectionMap(sections).setHelpSectionKeys(order);
+        line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Bourse::commandList);
+        return line;
+    }
+
+    /** Without a command, shows the help. */
+    @Override
+    public void run() {
+        CommandLine line = Objects.requireNonNull(spec).commandLine();
+        line.usage(line.getOut());
+    }
+
+    private static String commandList(CommandLine.Help help) {
+        StringBuilder list = new StringBuilder();
+        for (Section section : COMMANDS) {
+            Map<String, CommandLine.Help> commands = new LinkedHashMap<>(help.subcommands());
+            commands.keySet()
+                    .retainAll(section.commands().stream().map(Bourse::name).toList());
+            list.append('\n').append(section.heading()).append(":\n").append(help.commandList(commands));
+        }
+        return list.toString();
+    }
+
+    private static String name(Class<?> command) {
+        return command.getAnnotation(Command.class).name();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.cli.analyse.AnalyseCommand;
 import dev.bourse.cli.analyse.InputReport;
+import dev.bourse.platform.launch.CommandLines;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import picocli.CommandLine;
 
 /**
  * The results of {@code analyse} for a file, by symbol.
@@ -32,9 +32,9 @@ record AnalysisResult(
     /** Runs {@code analyse FILE --out DIRECTORY}. */
     static AnalysisResult of(Path file, Path directory) throws IOException {
         StringWriter out = new StringWriter();
-        int code = new CommandLine(new AnalyseCommand())
+        int code = CommandLines.of(new AnalyseCommand())
                 .setOut(new PrintWriter(out))
-                .execute(file.toString(), "--out", directory.toString(), "--warm-up", "0");
+                .execute(file.toString(), "--out", directory.toString());
         assertThat(code).isIn(0, InputReport.ROWS_DROPPED);
         Map<String, List<String>> signals = new TreeMap<>();
         for (String row : rows(directory, "signals.csv")) {

@@ -47,7 +47,8 @@ class ClusterIT {
         TestCluster cluster = TestNode.cluster();
         try (TestNode node = cluster.start()) {
             SignalRecorder recorder = SignalRecorder.on(node);
-            try (FourProcesses processes = FourProcesses.start(cluster, file.toAbsolutePath(), order)) {
+            try (FourProcesses processes =
+                    FourProcesses.start(cluster, file.toAbsolutePath(), order, directory.resolve("logs"))) {
                 awaitAllResults(processes, expected, recorder);
 
                 assertSameSignals(expected, recorder);

@@ -1,6 +1,12 @@
 package dev.bourse.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.cli.cluster.GroupName;
+import dev.bourse.cli.cluster.GroupProcess;
+import dev.bourse.cli.cluster.LocalCluster;
 import dev.bourse.platform.cluster.TestNode.TestCluster;
+import dev.bourse.platform.process.JavaCommand;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -11,32 +17,46 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 
 /** The four groups of the analysis, each in its own process, with a file as the feed. */
 final class FourProcesses implements AutoCloseable {
     private final HttpClient http = HttpClient.newHttpClient();
-    private final Map<String, GroupProcess> processes = new LinkedHashMap<>();
+    private final Path logs;
+    private final LocalCluster processes;
 
-    /** Starts the groups in the given order. The file is replayed at maximum speed. */
-    static FourProcesses start(TestCluster cluster, Path feed, List<String> order) throws IOException {
-        FourProcesses all = new FourProcesses();
+    private FourProcesses(Path logs) {
+        this.logs = logs;
+        processes = new LocalCluster(logs);
+    }
+
+    /** Starts the groups one after the other. The file is replayed at maximum speed. */
+    static FourProcesses start(TestCluster cluster, Path feed, List<String> order, Path logs) {
+        FourProcesses all = new FourProcesses(logs);
         try {
             for (String group : order) {
-                List<String> settings = switch (group) {
-                    case "data" -> List.of("--data.feed=" + feed, "--data.file.speed=max");
-                    case "classification" -> List.of("--classification.recent=100000");
-                    case "web" -> List.of("--web.port=0");
-                    default -> List.of();
-                };
-                all.processes.put(group, GroupProcess.start(group, cluster, settings));
+                List<String> command = GroupName.of(group)
+                        .command(
+                                List.of(JavaCommand.quick("-Xmx512m")),
+                                List.of(
+                                        "--cluster.name=" + cluster.name(),
+                                        "--cluster.port=" + cluster.port(),
+                                        "--cluster.members=127.0.0.1:" + cluster.port() + ",127.0.0.1:"
+                                                + (cluster.port() + 1),
+                                        "--management.port=0"));
+                command.addAll(
+                        switch (group) {
+                            case "data" -> List.of("--data.feed=" + feed, "--data.file.speed=max");
+                            case "classification" -> List.of("--classification.recent=100000");
+                            case "web" -> List.of("--web.port=0");
+                            default -> List.<String>of();
+                        });
+                all.processes.start(group, command).awaitUp();
             }
             return all;
-        } catch (IOException | RuntimeException failed) {
+        } catch (RuntimeException failed) {
             all.close();
             throw failed;
         }
@@ -44,24 +64,17 @@ final class FourProcesses implements AutoCloseable {
 
     /** Returns the sum of a group's metrics that begin with this text, or 0 if there are none. */
     long metric(String group, String beginning) {
-        return get(process(group).management() + "/metrics")
-                .body()
-                .lines()
-                .filter(line -> line.startsWith(beginning))
-                .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-                .sum();
+        return (long) processes.get(group).metric(beginning);
     }
 
     /** Returns the sum of the metrics of all groups. */
     long metric(String beginning) {
-        return processes.keySet().stream()
-                .mapToLong(group -> metric(group, beginning))
-                .sum();
+        return (long) processes.metric(beginning);
     }
 
     /** Returns the web server's response to a GET request, or an empty object if it is not available yet. */
     JsonObject rest(String path) {
-        HttpResponse<String> answer = get(process("web").page() + path);
+        HttpResponse<String> answer = get(processes.get("web").awaitPage() + path);
         return answer.statusCode() == 200 ? new JsonObject(answer.body()) : new JsonObject();
     }
 
@@ -80,21 +93,20 @@ final class FourProcesses implements AutoCloseable {
     }
 
     /** Stops all processes at the same time by SIGTERM, and checks that they end without errors. */
-    void endCleanly() throws InterruptedException {
-        processes.values().forEach(GroupProcess::terminate);
-        for (GroupProcess process : processes.values()) {
-            process.assertEndedCleanly();
+    void endCleanly() throws IOException {
+        processes.processes().forEach(GroupProcess::terminate);
+        for (GroupProcess process : processes.processes()) {
+            assertThat(process.awaitEnd(120)).as(process.name()).isTrue();
+            assertThat(Files.readString(logs.resolve(process.name() + ".log")))
+                    .endsWith("- ended\n")
+                    .doesNotContain(" ERROR ", "\nWARNING", "Exception in thread");
         }
     }
 
     @Override
     public void close() {
-        processes.values().forEach(GroupProcess::close);
+        processes.close();
         http.close();
-    }
-
-    private GroupProcess process(String group) {
-        return Objects.requireNonNull(processes.get(group));
     }
 
     private HttpResponse<String> get(String address) {

@@ -18,6 +18,7 @@ import dev.bourse.exchange.output.OutputReader;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.JavaCommand;
+import dev.bourse.standalone.StandaloneApplication;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
@@ -71,7 +72,7 @@ class OpenPortsIT {
 
     @BeforeAll
     static void startEverything() throws IOException {
-        List<String> command = JavaCommand.of(Bourse.class, JavaCommand.quick("-Xmx768m"));
+        List<String> command = JavaCommand.of(StandaloneApplication.class, JavaCommand.quick("-Xmx768m"));
         command.addAll(
                 List.of("--exchange.port=" + EXCHANGE_PORT, "--fix.port=" + FIX_PORT, "--participants.stocks=5"));
         for (String group : List.of("management", "web", "gateway", "marketdata", "history", "reporting")) {

@@ -1,6 +1,6 @@
 package dev.bourse.cli;
 
-import dev.bourse.platform.process.GroupJars;
+import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ final class Readme {
     }
 
     private static String examples() throws IOException {
-        Matcher matcher = EXAMPLE.matcher(Files.readString(GroupJars.root().resolve("README.md")));
+        Matcher matcher = EXAMPLE.matcher(Files.readString(Application.root().resolve("README.md")));
         List<String> examples = new ArrayList<>();
         while (matcher.find()) {
             examples.add(matcher.group(1));

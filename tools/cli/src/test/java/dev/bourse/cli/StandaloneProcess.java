@@ -1,6 +1,6 @@
 package dev.bourse.cli;
 
-import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.cli.cluster.GroupProcess;
 import dev.bourse.platform.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The process of {@code ./bourse run}, at free ports. It never outlives the tests.
@@ -20,14 +18,13 @@ import java.util.regex.Pattern;
  * @param printed the lines that the process has printed so far
  */
 record StandaloneProcess(Process process, String page, List<String> printed) {
-    private static final Pattern PAGE = Pattern.compile("Bourse is at (http://\\S+)/");
     private static final List<String> SERVERS =
             List.of("management", "web", "gateway", "fix", "marketdata", "reporting", "history");
     private static final long TIMEOUT_MINUTES = 5;
 
     /** Starts the process in a folder, and returns when it is ready. */
     static StandaloneProcess start(Path folder, int exchangePort, String... settings) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of("--exchange.port=" + exchangePort));
+        List<String> arguments = new ArrayList<>(List.of("run", "--exchange.port=" + exchangePort));
         SERVERS.forEach(server -> arguments.add("--" + server + ".port=0"));
         arguments.addAll(List.of(settings));
         return launch(folder, arguments);
@@ -42,25 +39,11 @@ record StandaloneProcess(Process process, String page, List<String> printed) {
     private static StandaloneProcess launch(Path folder, List<String> arguments) throws IOException {
         List<String> command = JavaCommand.of(Bourse.class, JavaCommand.quick("-Xmx1g"));
         command.addAll(arguments);
-        command.add("--node.supervised=true");
-        ProcessBuilder builder = Command.prepare(Map.of(), command.toArray(String[]::new));
-        CompletableFuture<String> page = new CompletableFuture<>();
+        ProcessBuilder builder =
+                Command.prepare(Map.of(), command.toArray(String[]::new)).directory(folder.toFile());
         List<String> printed = new CopyOnWriteArrayList<>();
-        ChildProcess child = ChildProcess.start(builder.directory(folder.toFile()), folder.resolve("out.log"), line -> {
-            printed.add(line);
-            Matcher found = PAGE.matcher(line);
-            if (found.find()) {
-                page.complete(found.group(1));
-            }
-        });
-        CompletableFuture.anyOf(page, child.logged())
-                .completeOnTimeout("", TIMEOUT_MINUTES, TimeUnit.MINUTES)
-                .join();
-        if (!page.isDone()) {
-            child.process().destroyForcibly();
-            throw new IllegalStateException("the process did not start: " + String.join("\n", printed));
-        }
-        return new StandaloneProcess(child.process(), page.join(), printed);
+        GroupProcess started = new GroupProcess(arguments.getFirst(), builder, folder.resolve("out.log"), printed::add);
+        return new StandaloneProcess(started.process(), started.awaitPage(), printed);
     }
 
     /** Ends the process. Returns when its Redis and PostgreSQL have ended, too, so its folder can be deleted. */

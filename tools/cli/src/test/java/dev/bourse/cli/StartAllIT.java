@@ -89,9 +89,10 @@ class StartAllIT {
     }
 
     /** Returns the command that the script runs for {@code start all}. The script itself would build first. */
-    private String[] command() throws Exception {
-        return jar(
-                "supervise",
+    private String[] command() {
+        return bourse(
+                "start",
+                "all",
                 "--groups=data,state",
                 "--data=1",
                 "--state=1",
@@ -105,19 +106,14 @@ class StartAllIT {
                 "--data.instruments=100");
     }
 
-    private static String[] jar(String... arguments) throws Exception {
-        List<String> command = JavaCommand.of(
-                Command.fatJar("standalone"),
-                JavaCommand.quick(
-                        "-Xmx96m",
-                        "-Dbourse.root=" + Command.ROOT.toAbsolutePath(),
-                        "-Dbourse.java-flags=" + String.join(" ", JavaCommand.quick("-Xmx300m"))));
+    private static String[] bourse(String... arguments) {
+        List<String> command = JavaCommand.of(Bourse.class, JavaCommand.quick("-Xmx300m"));
         command.addAll(List.of(arguments));
         return command.toArray(String[]::new);
     }
 
     private JsonObject status() throws Exception {
-        Command.Result result = Command.run(Map.of(), jar("status", "--json", "--port=" + port));
+        Command.Result result = Command.run(Map.of(), bourse("status", "--json", "--port=" + port));
         assertThat(result.code()).isZero();
         return new JsonObject(result.out().stream().collect(Collectors.joining()));
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.bourse.platform.process.GroupJars;
+import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.process.Program;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -56,7 +56,7 @@ class CertificationIT {
                         "BOURSE_KEY=" + client.key(),
                         "BOURSE_SECRET=" + client.secret(),
                         "python3",
-                        GroupJars.root().resolve("clients/fix/certify.py").toString(),
+                        Application.root().resolve("clients/fix/certify.py").toString(),
                         "--host=127.0.0.1",
                         "--port=" + venue.port(),
                         "--symbol=" + symbol,

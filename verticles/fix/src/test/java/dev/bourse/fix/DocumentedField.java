@@ -1,6 +1,6 @@
 package dev.bourse.fix;
 
-import dev.bourse.platform.process.GroupJars;
+import dev.bourse.platform.launch.Application;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ record DocumentedField(String type, int tag, String name, boolean always) {
     static List<DocumentedField> readAll() throws IOException {
         List<DocumentedField> fields = new ArrayList<>();
         String type = "";
-        for (String line : Files.readAllLines(GroupJars.root().resolve("docs/reference/protocol/fix-messages.md"))) {
+        for (String line : Files.readAllLines(Application.root().resolve("docs/reference/protocol/fix-messages.md"))) {
             Matcher row = ROW.matcher(line);
             if (line.startsWith("## ") && line.endsWith(")")) {
                 type = line.substring(line.indexOf('(') + 1, line.length() - 1);

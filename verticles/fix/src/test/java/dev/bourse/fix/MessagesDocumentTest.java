@@ -2,7 +2,7 @@ package dev.bourse.fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.platform.process.GroupJars;
+import dev.bourse.platform.launch.Application;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ class MessagesDocumentTest {
     @Test
     void theDocumentHasTheFieldsThatTheCodeUses() throws IOException {
         Set<String> used = new TreeSet<>();
-        try (Stream<Path> files = Files.walk(GroupJars.root().resolve("verticles/fix/src/main/java"))) {
+        try (Stream<Path> files = Files.walk(Application.root().resolve("verticles/fix/src/main/java"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String source = Files.readString(file);
                 FIELD.matcher(source).results().forEach(found -> used.add(found.group(1)));

@@ -86,6 +86,13 @@ public final class SettingSources {
         return sources;
     }
 
+    /** Settings as the arguments of a process, in their order and in a list that can be changed. */
+    public static List<String> asArguments(Map<String, String> settings) {
+        List<String> arguments = new ArrayList<>();
+        settings.forEach((key, value) -> arguments.add("--" + key + "=" + value));
+        return arguments;
+    }
+
     static SettingSources commandLine(Map<String, String> values) {
         SettingSources sources = new SettingSources();
         sources.arguments.putAll(values);

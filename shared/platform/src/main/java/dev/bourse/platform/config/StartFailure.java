@@ -1,6 +1,8 @@
 package dev.bourse.platform.config;
 
-/** Thrown if a process cannot start. Its message is one line for the user, with the cause and a fix. */
+import java.util.List;
+
+/** Thrown if a process or a command cannot start. Its message is one line for the user, with the cause and a fix. */
 public final class StartFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -10,6 +12,13 @@ public final class StartFailure extends RuntimeException {
 
     public StartFailure(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    /** Throws a failure with one line for each fault, if there are any. */
+    public static void unlessEmpty(List<String> faults) {
+        if (!faults.isEmpty()) {
+            throw new StartFailure(String.join("\nbourse: ", faults));
+        }
     }
 
     /** The failure of a server that cannot listen, usually because its port is taken. */

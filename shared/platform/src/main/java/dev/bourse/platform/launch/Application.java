@@ -10,12 +10,15 @@ import dev.bourse.platform.telemetry.LogLevels;
 import dev.bourse.platform.telemetry.Logging;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -27,6 +30,11 @@ import org.slf4j.LoggerFactory;
  * process cannot start, it prints each fault as one line to standard error and exits with code 1.
  */
 public final class Application {
+    /** What {@link #start} returns in place of an exit code if the process has started. */
+    public static final int RUNNING = -1;
+
+    private static final String ROOT = "bourse.root";
+
     /**
      * Maximum time to stop. It is longer than the release timeout of partitions and shorter than the grace period of
      * Kubernetes.
@@ -47,17 +55,46 @@ public final class Application {
         this.err = err;
     }
 
-    /** Runs groups in this process until it is stopped. Call it first in {@code main}. */
+    /** Runs groups in this process until it is stopped. It is all that the {@code main} of a group's jar does. */
     public static void main(String[] arguments, Group... groups) {
-        // Hazelcast's futures run in the common pool. With a parallelism of 1, that pool starts a new thread for each
-        // task.
-        System.setProperty("java.util.concurrent.ForkJoinPool.common.parallelism", "2");
-        System.setProperty("vertx.logger-delegate-factory-class-name", "io.vertx.core.logging.SLF4JLogDelegateFactory");
-        System.setProperty("hazelcast.logging.type", "slf4j");
-        int code = new Application(System.out, System.err, groups).run(arguments, System.getenv());
-        if (code >= 0) {
+        int code = start(List.of(arguments), groups);
+        if (code != RUNNING) {
             System.exit(code);
         }
+    }
+
+    /** Starts groups in this process, and returns {@link #RUNNING} or an exit code. Blocks. */
+    public static int start(List<String> arguments, Group... groups) {
+        prepareLibraries();
+        return new Application(System.out, System.err, groups).run(arguments.toArray(String[]::new), System.getenv());
+    }
+
+    /** Call it before Vert.x or Hazelcast is used. */
+    public static void prepareLibraries() {
+        // Hazelcast's futures run in the common pool. With a parallelism of 1, each of them would start a new thread.
+        if (System.getProperty("java.util.concurrent.ForkJoinPool.common.parallelism") == null) {
+            ForkJoinPool.commonPool().setParallelism(2);
+        }
+        System.setProperty("vertx.logger-delegate-factory-class-name", "io.vertx.core.logging.SLF4JLogDelegateFactory");
+        System.setProperty("hazelcast.logging.type", "slf4j");
+    }
+
+    /** The folder of the script {@code bourse}, which it names in a system property, or else the working folder. */
+    public static Path root() {
+        return Path.of(System.getProperty(ROOT, "."));
+    }
+
+    /** Explains all settings of a process with these groups. */
+    public static String help(Group... groups) {
+        StringBuilder help = new StringBuilder(
+                "Set these as --key=value, as BOURSE_KEY=value in the environment, in a file (--config FILE), or"
+                        + " for all processes with './bourse config set'.\n");
+        for (Setting setting : settings(List.of(), Map.of(), groups).declared()) {
+            help.append("\n--" + setting.key() + "=" + setting.fallback() + "\n");
+            help.append(setting.meaning().isEmpty() ? "" : "    " + setting.meaning() + "\n");
+            help.append("    allowed: " + setting.allowed() + "\n");
+        }
+        return help.toString();
     }
 
     /** The faults in the settings of a process with these groups, one sentence each. */
@@ -84,17 +121,19 @@ public final class Application {
         }
     }
 
-    /** Returns the exit code, or -1 if the process has started. */
+    /** Returns the exit code, or {@link #RUNNING} if the process has started. */
     int run(String[] arguments, Map<String, String> environment) {
         List<String> given = Arrays.asList(arguments);
         if (given.contains("--help") || given.contains("-h")) {
-            out.println(
-                    "Set these as --key=value, as BOURSE_KEY=value in the environment, in a file (--config FILE), or"
-                            + " for all processes with './bourse config set'.");
-            settings(List.of(), environment, groups).declared().forEach(this::explain);
+            out.print(help(groups));
             return 0;
         }
         SettingSources sources = SettingSources.read(given, environment);
+        Path clusterXml = root().resolve("cluster.xml");
+        if (System.getProperty(ROOT) != null && Files.exists(clusterXml)) {
+            // The file beside the script replaces the one in the jar, so that a change needs no build.
+            Settings.of(sources).provide("cluster.config", clusterXml.toString());
+        }
         Optional<ProcessConfiguration> configuration;
         try {
             configuration = configuration(Settings.of(sources));
@@ -125,15 +164,6 @@ public final class Application {
         // The settings of the log are not known yet.
         options.redis().ifPresent(redis -> Logging.muteConnections());
         return options.redis().map(redis -> ProcessConfiguration.open(redis, options.copy()));
-    }
-
-    private void explain(Setting setting) {
-        out.println();
-        out.println("--" + setting.key() + "=" + setting.fallback());
-        if (!setting.meaning().isEmpty()) {
-            out.println("    " + setting.meaning());
-        }
-        out.println("    allowed: " + setting.allowed());
     }
 
     private int start(ProcessOptions options, Settings settings, Optional<ProcessConfiguration> configuration) {
@@ -181,7 +211,7 @@ public final class Application {
                     .file()
                     .ifPresent(file -> out.println("Settings, ports and logs are in " + file.toAbsolutePath()));
         }
-        return -1;
+        return RUNNING;
     }
 
     /** The message for the user. Only unexpected failures are logged with a stack trace. */

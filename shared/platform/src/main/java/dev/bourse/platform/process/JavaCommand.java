@@ -44,10 +44,15 @@ public final class JavaCommand {
 
     /** Runs a main class from the class path of this JVM. */
     public static List<String> of(Class<?> main, String... flags) {
+        return of(main.getName(), flags);
+    }
+
+    /** The same for a class that the caller must not depend on. */
+    public static List<String> of(String main, String... flags) {
         List<String> command = new ArrayList<>(List.of(java()));
         command.addAll(ACCESS);
         command.addAll(List.of(flags));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main));
         return command;
     }
 

@@ -2,7 +2,7 @@ package dev.bourse.bench.analyse;
 
 import dev.bourse.bench.process.ChildJvm;
 import dev.bourse.cli.analyse.AnalyseCommand;
-import dev.bourse.platform.process.GroupJars;
+import dev.bourse.platform.launch.CommandLines;
 import dev.bourse.tables.DuckDb;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,17 +12,16 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import picocli.CommandLine;
+import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
-/**
- * Runs {@code ./bourse bench analyse [ROWS [FILE ...]]}: writes one day of trades in 50 symbols as each kind of file,
- * and analyses it in a new process with a small heap.
- */
-public final class AnalyseBench {
-    private static final long ROWS = 10_000_000;
+/** Writes one day of trades in 50 symbols as each kind of file, and analyses it in a new process with a small heap. */
+@Command(name = "analyse", description = "Speed and memory of analyse for each kind of file.")
+public final class AnalyseBench implements Callable<Integer> {
     private static final String HEAP = "256m";
 
     /** Prices follow two waves, with a bounce of a cent between bid and ask. */
@@ -60,19 +59,14 @@ public final class AnalyseBench {
         }
     }
 
-    private AnalyseBench() {}
+    @Parameters(index = "0", arity = "0..1", paramLabel = "ROWS", description = "Trades in each file.")
+    private long rows = 10_000_000;
 
-    /** Prints a row for each kind of file. */
-    public static void main(String[] arguments) throws IOException, SQLException {
-        long rows = arguments.length == 0 ? ROWS : Long.parseLong(arguments[0]);
-        List<String> chosen = Stream.of(arguments).skip(1).toList();
-        List<FileKind> kinds = Stream.of(FileKind.values())
-                .filter(kind -> chosen.isEmpty() || chosen.contains(kind.toString()))
-                .toList();
-        if (kinds.size() < chosen.size()) {
-            throw new IllegalArgumentException(
-                    "files: " + chosen + " is not allowed, allowed are " + List.of(FileKind.values()));
-        }
+    @Parameters(index = "1..*", arity = "0..*", paramLabel = "FILE", description = "Kinds of files.")
+    private List<FileKind> kinds = List.of(FileKind.values());
+
+    @Override
+    public Integer call() throws IOException, SQLException {
         System.out.printf(Locale.ROOT, "%,d rows, heap %s%n%n", rows, HEAP);
         System.out.println(
                 "| file | MB | rows/s | cpu ns a row | peak memory, MB | written |\n|---|---|---|---|---|---|");
@@ -81,13 +75,10 @@ public final class AnalyseBench {
             try {
                 measure(kind, rows, folder);
             } finally {
-                try (Stream<Path> files = Files.walk(folder)) {
-                    for (Path file : files.toList().reversed()) {
-                        Files.delete(file);
-                    }
-                }
+                IoUtil.delete(folder.toFile(), false);
             }
         }
+        return 0;
     }
 
     private static void measure(FileKind kind, long rows, Path folder) throws IOException, SQLException {
@@ -98,8 +89,7 @@ public final class AnalyseBench {
             statement.execute("COPY (SELECT " + kind.columns + " FROM (" + trades + ")) TO "
                     + DuckDb.literal(file.toString()) + " (" + kind.format + ")");
         }
-        List<String> flags = List.of("-Xmx" + HEAP, "@" + GroupJars.root().resolve("verticles/standalone/files.flags"));
-        try (ChildJvm analyse = ChildJvm.start(flags, Measured.class, file, "--out", folder.resolve("result"))) {
+        try (ChildJvm analyse = ChildJvm.start(HEAP, Measured.class, file, "--out", folder.resolve("result"))) {
             String written = analyse.await("written").replaceFirst(" in .*", "").strip();
             String rate = analyse.await("time").replaceFirst(".*: (\\S+) rows/s.*", "$1");
             System.out.printf(
@@ -120,7 +110,7 @@ public final class AnalyseBench {
 
         /** Runs the command, then prints its processor time and its largest resident memory. */
         public static void main(String[] arguments) throws IOException {
-            new CommandLine(new AnalyseCommand()).execute(arguments);
+            CommandLines.of(new AnalyseCommand()).execute(arguments);
             System.out.println("cpu "
                     + ProcessHandle.current()
                             .info()

@@ -1,14 +1,15 @@
 package dev.bourse.bench.cluster;
 
-import dev.bourse.classification.ClassificationApplication;
 import dev.bourse.classification.ClassificationGroup;
-import dev.bourse.data.DataApplication;
+import dev.bourse.cli.cluster.GroupName;
+import dev.bourse.cli.cluster.GroupProcess;
+import dev.bourse.cli.cluster.LocalCluster;
 import dev.bourse.data.DataGroup;
+import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.launch.Application;
-import dev.bourse.platform.process.FreePorts;
-import dev.bourse.state.StateApplication;
+import dev.bourse.platform.process.JavaCommand;
 import dev.bourse.state.StateGroup;
-import dev.bourse.web.WebApplication;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,9 +19,12 @@ final class AnalysisProcesses implements AutoCloseable {
     /** As in {@code ./bourse run}. With 64, the small batches of one process would take most of a core. */
     private static final String FEW_PARTITIONS = "--cluster.partitions=8";
 
-    private final List<GroupJvm> groups = new ArrayList<>();
+    private static final String COMPACT_HEADERS = "-XX:+UseCompactObjectHeaders";
+    private static final Path LOGS = Path.of("logs", "bench");
+
+    private final LocalCluster cluster = new LocalCluster(LOGS);
+    private final List<String> members = SettingSources.asArguments(LocalCluster.isolated(List.of("127.0.0.1")));
     private final String heap;
-    private final int port = FreePorts.tcp();
 
     private AnalysisProcesses(String heap) {
         this.heap = heap;
@@ -35,9 +39,9 @@ final class AnalysisProcesses implements AutoCloseable {
     static AnalysisProcesses start(String heap, List<String> classification) {
         AnalysisProcesses processes = new AnalysisProcesses(heap);
         try {
-            processes.start("web", WebApplication.class, List.of("--web.port=0"));
-            processes.start("classification", ClassificationApplication.class, classification);
-            processes.start("state", StateApplication.class, List.of());
+            processes.start(GroupName.WEB, List.of("--web.port=0"));
+            processes.start(GroupName.CLASSIFICATION, classification);
+            processes.start(GroupName.STATE, List.of());
             return processes;
         } catch (IllegalStateException notStarted) {
             processes.close();
@@ -47,7 +51,7 @@ final class AnalysisProcesses implements AutoCloseable {
 
     /** @param rate ticks a second. The period of an instrument is in whole milliseconds, so the real rate can differ */
     void startTicks(long rate, int instruments) {
-        start("data", DataApplication.class, ticks(rate, instruments));
+        start(GroupName.DATA, ticks(rate, instruments));
     }
 
     /** Starts web, and one process for all other groups, which leaves more of a small machine to the browsers. */
@@ -57,11 +61,12 @@ final class AnalysisProcesses implements AutoCloseable {
             List<String> settings =
                     new ArrayList<>(List.of("--cluster.join=true", "--log.file=logs/bench.log", FEW_PARTITIONS));
             settings.addAll(ticks(rate, instruments));
-            processes.start("state", BeforeWeb.class, settings, "-Xms1g");
+            List<String> command = JavaCommand.of(BeforeWeb.class, "-Xms1g", "-Xmx1g", COMPACT_HEADERS);
+            command.addAll(settings);
+            processes.launch("state", command);
             // As in k8s/base/web.yaml, web stores no data of the other groups.
             processes.start(
-                    "web",
-                    WebApplication.class,
+                    GroupName.WEB,
                     Stream.concat(web.stream(), Stream.of(FEW_PARTITIONS)).toList(),
                     "-Dhz.lite-member.enabled=true");
             return processes;
@@ -94,26 +99,24 @@ final class AnalysisProcesses implements AutoCloseable {
                 "--data.generator.history=0s");
     }
 
-    private void start(String name, Class<?> application, List<String> own, String... properties) {
+    private void start(GroupName group, List<String> settings, String... properties) {
         List<String> flags = new ArrayList<>(List.of(properties));
-        flags.add("-Xmx" + heap);
-        List<String> settings = new ArrayList<>(List.of(
-                "--cluster.name=bench-" + port,
-                "--cluster.port=" + port,
-                "--cluster.members=127.0.0.1:" + port + ",127.0.0.1:" + (port + 1)));
-        settings.addAll(own);
-        groups.add(GroupJvm.start(name, application, flags, settings));
+        flags.addAll(List.of("-Xmx" + heap, COMPACT_HEADERS));
+        launch(group.toString(), group.command(flags, settings));
     }
 
-    List<GroupJvm> groups() {
-        return groups;
+    private void launch(String name, List<String> command) {
+        command.addAll(members);
+        command.add("--management.port=0");
+        cluster.start(name, command).awaitUp();
     }
 
-    GroupJvm group(String name) {
-        return groups.stream()
-                .filter(group -> group.name().equals(name))
-                .findFirst()
-                .orElseThrow();
+    LocalCluster cluster() {
+        return cluster;
+    }
+
+    GroupProcess group(String name) {
+        return cluster.get(name);
     }
 
     /** Ticks that state has applied. */
@@ -126,15 +129,8 @@ final class AnalysisProcesses implements AutoCloseable {
         return group("classification").metric("bourse_classification_states_total");
     }
 
-    /** Batches that a receiver has counted as lost. */
-    double lost() {
-        return groups.stream()
-                .mapToDouble(group -> group.metric("bourse_batches_lost_total"))
-                .sum();
-    }
-
     @Override
     public void close() {
-        groups.reversed().forEach(GroupJvm::close);
+        cluster.close();
     }
 }

@@ -1,7 +1,5 @@
 package dev.bourse.bench.cluster;
 
-import static dev.bourse.bench.cluster.ClusterBench.option;
-
 import dev.bourse.bench.process.ChildJvm;
 import dev.bourse.platform.process.FreePorts;
 import io.vertx.core.json.JsonArray;
@@ -12,40 +10,46 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Many browsers with different views on one web process, and then on a {@link BareBridge}. A second process generates
  * and analyses the ticks. Each browser shows 40 rows of its own, a chart, the signals and the summary.
- *
- * <p>{@code ./bourse bench browsers [--browsers 5000] [--charts 100] [--rate 10000] [--warm-up 90] [--seconds 20]}
  */
-public final class BrowsersBench {
+@Command(
+        name = "browsers",
+        description = "Browsers with different views on one web process, beside Vert.x's own bridge.")
+public final class BrowsersBench implements Callable<Integer> {
     private static final int INSTRUMENTS = 5_000;
     private static final int ROWS = 40;
     private static final List<String> SORTS = List.of("symbol", "last", "change", "volume");
 
-    private final int browsers;
-    private final int charts;
-    private final int rate;
-    private final int warmUp;
-    private final int seconds;
+    @Option(names = "--browsers", paramLabel = "N", description = "Browsers.")
+    private int browsers = 5_000;
 
-    private BrowsersBench(List<String> given) {
-        browsers = Integer.parseInt(option(given, "--browsers", "5000"));
-        charts = Integer.parseInt(option(given, "--charts", "100"));
-        rate = Integer.parseInt(option(given, "--rate", "10000"));
-        warmUp = Integer.parseInt(option(given, "--warm-up", "90"));
-        seconds = Integer.parseInt(option(given, "--seconds", "20"));
-    }
+    @Option(names = "--charts", paramLabel = "N", description = "Different charts.")
+    private int charts = 100;
 
-    /** Runs the benchmark. */
-    public static void main(String[] arguments) throws IOException {
-        BrowsersBench bench = new BrowsersBench(List.of(arguments));
+    @Option(names = "--rate", paramLabel = "N", description = "Ticks a second.")
+    private int rate = 10_000;
+
+    @Option(names = "--warm-up", paramLabel = "N", description = "Seconds before the measurement.")
+    private int warmUp = 90;
+
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
+    private int seconds = 20;
+
+    @Override
+    public Integer call() throws IOException {
+
         System.out.println("server        browsers  frames/s  bytes  cores  cpu us   newest row: p50 ms  p99 ms");
-        long web = bench.web();
-        long bare = bench.bareBridge();
+        long web = web();
+        long bare = bareBridge();
         System.out.printf(Locale.ROOT, "age of the newest row at p99, web less bare bridge: %+d ms%n", web - bare);
+        return 0;
     }
 
     private long web() throws IOException {

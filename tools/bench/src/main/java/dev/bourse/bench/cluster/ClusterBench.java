@@ -1,55 +1,50 @@
 package dev.bourse.bench.cluster;
 
+import dev.bourse.cli.cluster.GroupProcess;
 import java.io.PrintStream;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Measures the analysis in four processes, one for each group. The generator makes ticks at a fixed rate. Each batch
  * goes into the replay log with one copy, then through state and classification.
  *
- * <p>Arguments: {@code --rate N} ticks a second (500000), {@code --seconds N} (60), {@code --instruments N} (5000),
- * {@code --heap SIZE} of each process (1g).
- *
  * <p>The generator is an open loop: it sends late ticks afterwards. If the rate is too high, fewer ticks arrive and the
  * lag grows.
  */
-public final class ClusterBench {
+@Command(name = "cluster", description = "From feed to signal over four processes.")
+public final class ClusterBench implements Runnable {
     private static final int WARM_UP_SECONDS = 20;
     private static final int SAMPLE_SECONDS = 5;
 
     private final PrintStream out = System.out;
-    private final AnalysisProcesses processes;
-    private final long rate;
-    private final int seconds;
 
-    private ClusterBench(AnalysisProcesses processes, long rate, int seconds) {
-        this.processes = processes;
-        this.rate = rate;
-        this.seconds = seconds;
-    }
+    @Option(names = "--rate", paramLabel = "N", description = "Ticks a second.")
+    private long rate = 500_000;
 
-    /** Runs the benchmark and prints the results. */
-    public static void main(String[] arguments) {
-        List<String> given = Arrays.asList(arguments);
-        long rate = Long.parseLong(option(given, "--rate", "500000"));
-        int instruments = Integer.parseInt(option(given, "--instruments", "5000"));
-        try (AnalysisProcesses processes = AnalysisProcesses.start(option(given, "--heap", "1g"), List.of())) {
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
+    private int seconds = 60;
+
+    @Option(names = "--instruments", paramLabel = "N", description = "Instruments.")
+    private int instruments = 5_000;
+
+    @Option(names = "--heap", paramLabel = "SIZE", description = "Heap of each process.")
+    private String heap = "1g";
+
+    @Override
+    public void run() {
+        try (AnalysisProcesses processes = AnalysisProcesses.start(heap, List.of())) {
             processes.startTicks(rate, instruments);
-            new ClusterBench(processes, rate, Integer.parseInt(option(given, "--seconds", "60"))).measure();
+            measure(processes);
         }
     }
 
-    static String option(List<String> given, String name, String fallback) {
-        int at = given.indexOf(name);
-        return at < 0 ? fallback : given.get(at + 1);
-    }
-
-    private void measure() {
+    private void measure(AnalysisProcesses processes) {
         Pause.millis(WARM_UP_SECONDS * 1_000L);
-        List<GroupJvm> groups = processes.groups();
-        long[] cpu = groups.stream().mapToLong(GroupJvm::cpuNanos).toArray();
+        List<GroupProcess> groups = processes.cluster().processes();
+        long[] cpu = groups.stream().mapToLong(GroupProcess::cpuNanos).toArray();
         double before = processes.applied();
         double classifiedBefore = processes.classified();
         long began = System.nanoTime();
@@ -82,7 +77,7 @@ public final class ClusterBench {
                 processes.group("state").metric("bourse_state_lag"),
                 processes.group("data").metric("bourse_data_log_bytes"),
                 processes.group("data").metric("bourse_data_log_full_total"),
-                processes.lost(),
+                processes.cluster().metric("bourse_batches_lost_total"),
                 processes.group("state").metric("bourse_state_ticks_missing_total"));
         for (int i = 0; i < cpu.length; i++) {
             long used = groups.get(i).cpuNanos() - cpu[i];

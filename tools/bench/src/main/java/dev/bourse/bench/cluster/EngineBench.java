@@ -1,47 +1,45 @@
 package dev.bourse.bench.cluster;
 
 import dev.bourse.bench.process.ChildJvm;
-import dev.bourse.classification.ClassificationApplication;
+import dev.bourse.cli.Bourse;
+import dev.bourse.cli.cluster.GroupProcess;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedRedis;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Replaces an engine with a payload of 300 MB while ticks flow. The first version runs before the first tick, so both
  * versions together must evaluate as many states as there are ticks. Otherwise, the benchmark fails.
- *
- * <p>Arguments: {@code --rate N} ticks a second (50000), {@code --megabytes N} of the payload (300).
  */
-public final class EngineBench {
+@Command(name = "engines", description = "The change of an engine with a large payload while ticks flow.")
+public final class EngineBench implements Callable<Integer> {
     private static final int INSTRUMENTS = 5_000;
     private static final int PARTITIONS = 64;
     private static final long MEGABYTE = 1 << 20;
     private static final int SAMPLE_MILLIS = 1_000;
     private static final int SETTLE_SAMPLES = 10;
     private static final int MAX_SAMPLES = 300;
+    private static final long END_SECONDS = 20;
 
-    private final AnalysisProcesses processes;
-    private final EmbeddedRedis redis;
+    @Option(names = "--rate", paramLabel = "N", description = "Ticks a second.")
+    private long rate = 50_000;
 
-    private EngineBench(AnalysisProcesses processes, EmbeddedRedis redis) {
-        this.processes = processes;
-        this.redis = redis;
-    }
+    @Option(names = "--megabytes", paramLabel = "N", description = "Size of the payload.")
+    private long megabytes = 300;
 
-    /** Runs the benchmark and prints the results. */
-    public static void main(String[] arguments) throws IOException {
-        List<String> given = Arrays.asList(arguments);
-        long rate = option(given, "--rate", 50_000);
-        long megabytes = option(given, "--megabytes", 300);
+    @Override
+    public Integer call() throws IOException {
         Path folder = Files.createTempDirectory("bourse-engines");
         try (EmbeddedRedis redis = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp())
                         .start();
@@ -50,37 +48,34 @@ public final class EngineBench {
                         List.of(
                                 "--classification.payload-folder=" + folder.resolve("payloads"),
                                 "--redis.url=" + redis.url()))) {
-            new EngineBench(processes, redis).measure(folder, rate, megabytes);
+            measure(processes, redis.url(), folder);
         } finally {
             IoUtil.delete(folder.toFile(), true);
         }
+        return 0;
     }
 
-    private static long option(List<String> given, String name, long fallback) {
-        int at = given.indexOf(name);
-        return at < 0 ? fallback : Long.parseLong(given.get(at + 1));
-    }
-
-    private void measure(Path folder, long rate, long megabytes) throws IOException {
+    private void measure(AnalysisProcesses processes, String redis, Path folder) throws IOException {
         Path second = payload(folder, 2, megabytes);
-        replace(payload(folder, 1, megabytes), 1);
+        replace(processes, redis, payload(folder, 1, megabytes), 1);
         processes.startTicks(rate, INSTRUMENTS);
         Pause.millis(2 * SETTLE_SAMPLES * SAMPLE_MILLIS);
-        DoubleSummaryStatistics rates = replace(second, 2);
+        DoubleSummaryStatistics rates = replace(processes, redis, second, 2);
         Pause.millis(SETTLE_SAMPLES * SAMPLE_MILLIS);
 
-        GroupJvm data = processes.group("data");
+        GroupProcess data = processes.group("data");
         double dropped = data.metric("bourse_data_shed_total") + data.metric("bourse_data_conflated_total");
-        data.close();
+        data.terminate();
+        data.awaitEnd(END_SECONDS);
         for (double before = -1; before != processes.classified(); Pause.millis(3 * SAMPLE_MILLIS)) {
             before = processes.classified();
         }
-        GroupJvm state = processes.group("state");
+        GroupProcess state = processes.group("state");
         double ticks = processes.applied()
                 + dropped
                 + state.metric("bourse_state_ticks_missing_total")
                 + state.metric("bourse_state_ticks_unknown_total");
-        double missed = ticks - ofVersion("states", 1) - ofVersion("states", 2);
+        double missed = ticks - ofVersion(processes, "states", 1) - ofVersion(processes, "states", 2);
         System.out.printf(
                 Locale.ROOT,
                 "during the change: %,.0f states/s on average, %,.0f in the slowest second%n"
@@ -88,15 +83,15 @@ public final class EngineBench {
                 rates.getAverage(),
                 rates.getMin(),
                 ticks,
-                ofVersion("states", 1),
-                ofVersion("states", 2),
+                ofVersion(processes, "states", 1),
+                ofVersion(processes, "states", 2),
                 missed);
         if (missed != 0) {
             throw new IllegalStateException("the engine did not evaluate each tick once");
         }
     }
 
-    private double ofVersion(String metric, int version) {
+    private static double ofVersion(AnalysisProcesses processes, String metric, int version) {
         return processes
                 .group("classification")
                 .metric("bourse_classification_registry_" + metric + "_total{engine=\"range\",version=\"" + version
@@ -117,21 +112,16 @@ public final class EngineBench {
     }
 
     /** Stores a version and waits until all partitions use it. Returns the states a second in this time. */
-    private DoubleSummaryStatistics replace(Path payload, int version) {
+    private static DoubleSummaryStatistics replace(
+            AnalysisProcesses processes, String redis, Path payload, int version) {
         long began = System.nanoTime();
         DoubleSummaryStatistics rates = new DoubleSummaryStatistics();
-        try (ChildJvm command = ChildJvm.start(
-                "1g",
-                ClassificationApplication.class,
-                "engine",
-                "put",
-                "range",
-                payload,
-                "--redis.url=" + redis.url())) {
+        try (ChildJvm command =
+                ChildJvm.start("1g", Bourse.class, "engine", "put", "range", payload, "--redis.url=" + redis)) {
             command.discardOutput();
             long lastAt = System.nanoTime();
             double last = processes.classified();
-            while (ofVersion("changes", version) < PARTITIONS) {
+            while (ofVersion(processes, "changes", version) < PARTITIONS) {
                 if (rates.getCount() == MAX_SAMPLES) {
                     throw new IllegalStateException(
                             "version " + version + " is not in use after " + MAX_SAMPLES + " s");

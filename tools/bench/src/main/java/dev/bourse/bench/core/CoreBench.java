@@ -1,43 +1,69 @@
 package dev.bourse.bench.core;
 
-import dev.bourse.exchange.journal.JournalException;
 import dev.bourse.exchange.simulation.SimulatedSession;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
  * Measures the core with accounts, risk rules, SBE decoding and encoding. It runs in turns with a core that does
  * nothing.
- *
- * <p>{@code CoreBench [speed] [--runs N] [--warmup N] [--commands N] [--accounts N] [--open N] [--uniform] [--moves]
- * [--batches N,N,...]}, or {@code CoreBench restart [--commands N] [--open N]}.
  */
-public final class CoreBench {
+@Command(
+        name = "core",
+        subcommands = CoreRestartBench.class,
+        description = "The core with accounts and risk rules, beside a core that does nothing.")
+public final class CoreBench implements Callable<Integer> {
     private static final int INSTRUMENTS = 100;
 
-    private CoreBench() {}
+    enum Measurement {
+        SPEED
+    }
 
-    /** Runs the measurements and prints them. */
-    public static void main(String[] arguments) throws IOException, JournalException {
-        List<String> options = Arrays.asList(arguments);
-        if (options.contains("restart")) {
-            CoreRestartBench.measure(number(options, "--commands", 10_000_000), number(options, "--open", 1_000_000));
-            return;
-        }
-        int accounts = number(options, "--accounts", 100_000);
-        int open = number(options, "--open", 100_000);
-        boolean venue = !options.contains("--uniform");
+    @Parameters(arity = "0..1", paramLabel = "speed", description = "The same as no word.")
+    @Nullable
+    Measurement measurement;
+
+    @Option(names = "--runs", paramLabel = "N", description = "Measured runs.")
+    private int runs = 7;
+
+    @Option(names = "--warmup", paramLabel = "N", description = "Runs before them.")
+    private int warmUps = 3;
+
+    @Option(names = "--commands", paramLabel = "N", description = "Commands in a run.")
+    private int commands = 3_000_000;
+
+    @Option(names = "--accounts", paramLabel = "N", description = "Accounts.")
+    private int accounts = 100_000;
+
+    @Option(names = "--open", paramLabel = "N", description = "Open orders.")
+    private int open = 100_000;
+
+    @Option(names = "--uniform", description = "All accounts are equally active.")
+    private boolean uniform;
+
+    @Option(names = "--moves", description = "Most commands change a price, as in the benchmarks of exchange-core.")
+    private boolean moves;
+
+    @Option(names = "--batches", paramLabel = "N", split = ",", description = "Commands that are applied together.")
+    private List<Integer> batches = List.of(1, 16, 32, 64);
+
+    @Override
+    public Integer call() throws IOException {
         CommandStream stream = CommandStreamGenerator.make(
-                new SimulatedSession.Settings(1, INSTRUMENTS, accounts, open, venue, options.contains("--moves")),
-                number(options, "--commands", 3_000_000));
+                new SimulatedSession.Settings(1, INSTRUMENTS, accounts, open, !uniform, moves), commands);
         System.out.printf(
                 "%,d timed commands over %d instruments, %,d accounts (%s), about %,d open orders%n%s%n",
                 stream.count() - stream.timedFrom(),
                 INSTRUMENTS,
                 accounts,
-                venue ? "as on a venue" : "uniform",
+                uniform ? "uniform" : "as on a venue",
                 open,
                 stream.mix());
         System.out.printf(
@@ -45,10 +71,11 @@ public final class CoreBench {
                 stream.outputsPerCommand(), stream.placingAccounts());
         List<CoreContender> contenders = new ArrayList<>();
         contenders.add(new NullCore());
-        for (String batch : text(options, "--batches", "1,16,32,64").split(",", -1)) {
-            contenders.add(new BourseCore(Integer.parseInt(batch), open));
+        for (int batch : batches) {
+            contenders.add(new BourseCore(batch, open));
         }
-        measure(stream, contenders, number(options, "--warmup", 3), number(options, "--runs", 7));
+        measure(stream, contenders, warmUps, runs);
+        return 0;
     }
 
     private static void measure(CommandStream stream, List<CoreContender> contenders, int warmUps, int runs) {
@@ -87,15 +114,5 @@ public final class CoreBench {
                     bytes[i],
                     outcomes[i]);
         }
-    }
-
-    private static int number(List<String> options, String option, int fallback) {
-        int at = options.indexOf(option);
-        return at < 0 ? fallback : Integer.parseInt(options.get(at + 1));
-    }
-
-    private static String text(List<String> options, String option, String fallback) {
-        int at = options.indexOf(option);
-        return at < 0 ? fallback : options.get(at + 1);
     }
 }

@@ -14,18 +14,21 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Measures the parts of a restart: replay of a journal, snapshot, restore, and hash of the state. */
-final class CoreRestartBench {
-    private CoreRestartBench() {}
+@Command(name = "restart", description = "Replay of a journal, and snapshots.")
+final class CoreRestartBench implements Callable<Integer> {
+    @Option(names = "--commands", paramLabel = "N", description = "Commands in the journal.")
+    private int commands = 10_000_000;
 
-    /**
-     * Prints the times.
-     *
-     * @param commands commands of orders in the journal
-     * @param resting open orders in the snapshot
-     */
-    static void measure(int commands, int resting) throws IOException, JournalException {
+    @Option(names = "--open", paramLabel = "N", description = "Open orders in the snapshot.")
+    private int resting = 1_000_000;
+
+    @Override
+    public Integer call() throws IOException, JournalException {
         Path folder = Files.createTempDirectory("bourse-restart");
         Path journal = folder.resolve("journal");
         Path snapshot = folder.resolve("snapshot");
@@ -45,6 +48,7 @@ final class CoreRestartBench {
             Files.deleteIfExists(snapshot);
             Files.deleteIfExists(folder);
         }
+        return 0;
     }
 
     private static void snapshot(ExchangeCore original, Path file, int resting) throws IOException {

@@ -6,31 +6,40 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import org.HdrHistogram.Histogram;
 import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Measures the latency of traders while another process attacks the gateway. The gateway has its default limits. Runs
  * with and without an attack alternate.
- *
- * <p>{@code gateway attack [--seconds 8] [--rate 200] [--rounds 2] [--only idle,slow,key,address]}
  */
-final class AttackBench {
+@Command(name = "attack", description = "The latency of traders during attacks.")
+final class AttackBench implements Callable<Integer> {
     private static final int TRADERS = 16;
     private static final double WARM_UP_SECONDS = 5;
 
-    private AttackBench() {}
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
+    private double seconds = 8;
 
-    static void run(List<String> options) throws IOException, InterruptedException {
-        double seconds = Double.parseDouble(GatewayBench.text(options, "--seconds", "8"));
-        double rate = Double.parseDouble(GatewayBench.text(options, "--rate", "200"));
-        int rounds = Integer.parseInt(GatewayBench.text(options, "--rounds", "2"));
-        List<String> attacks = Arrays.asList(
-                GatewayBench.text(options, "--only", "idle,slow,key,address").split(","));
-        int exchangePort = Integer.parseInt(GatewayBench.text(options, "--port", "19800"));
+    @Option(names = "--rate", paramLabel = "N", description = "Orders a second.")
+    private double rate = 200;
+
+    @Option(names = "--rounds", paramLabel = "N", description = "Runs with each attack, and without.")
+    private int rounds = 2;
+
+    @Option(names = "--only", paramLabel = "ATTACK", split = ",", description = "The attacks.")
+    private List<String> attacks = List.of("idle", "slow", "key", "address");
+
+    @Option(names = "--port", paramLabel = "PORT", description = "First port of the exchange.")
+    private int exchangePort = 19_800;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("bourse-bench");
         try (ChildJvm server =
                 GatewayBench.start(ServerKind.GATEWAY, folder, exchangePort, List.of("gateway.access-lifetime=1h"))) {
@@ -49,12 +58,13 @@ final class AttackBench {
                         "max us",
                         "attacker");
                 for (String attack : attacks) {
-                    attack(attack, loop, rate, seconds, rounds, port, traders.getLast());
+                    attack(attack, loop, port, traders.getLast());
                 }
             }
         } finally {
             IoUtil.delete(folder.toFile(), true);
         }
+        return 0;
     }
 
     private static List<Connection> victims(int port, List<Trader> traders) throws IOException {
@@ -66,9 +76,7 @@ final class AttackBench {
         return victims;
     }
 
-    private static void attack(
-            String attack, OpenLoop loop, double rate, double seconds, int rounds, int port, Trader attacker)
-            throws IOException {
+    private void attack(String attack, OpenLoop loop, int port, Trader attacker) throws IOException {
         Histogram alone = new Histogram(3);
         Histogram under = new Histogram(3);
         for (int round = 0; round < rounds; round++) {

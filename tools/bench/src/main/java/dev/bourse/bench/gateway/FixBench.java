@@ -13,17 +13,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Measures orders over many FIX sessions, from the time that an order is due to its first report. Each order trades, so
  * it has two reports. For comparison, a null acceptor runs without and with QuickFIX/J's session level.
- *
- * <p>{@code fix [--seconds N] [--warm-up N] [--rates A,B] [--sessions N] [--only null,quickfix,bourse] [--port N]}
  */
-public final class FixBench {
+@Command(
+        name = "fix",
+        description = "Orders over many FIX sessions, beside a null acceptor without and with QuickFIX/J.")
+public final class FixBench implements Callable<Integer> {
     private static final Map<String, ServerKind> SERVERS =
             Map.of("null", ServerKind.NULL, "quickfix", ServerKind.CONTRACT, "bourse", ServerKind.GATEWAY);
     /** The load shares the processors with the server, so it works in rounds. The pauses count as latency. */
@@ -36,43 +40,47 @@ public final class FixBench {
                     GatewayBench.UNLIMITED.stream(), Stream.of("gateway.kept-events=1"))
             .toList();
 
-    private final List<String> options;
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
+    private double seconds = 10;
 
-    private FixBench(List<String> options) {
-        this.options = options;
-    }
+    @Option(names = "--warm-up", paramLabel = "N", description = "Seconds before the measurements.")
+    private double warmUp = 30;
 
-    /** Runs the measurements and prints them. */
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        FixBench bench = new FixBench(List.of(arguments));
-        List<String> names =
-                List.of(bench.option("--only", "null,quickfix,bourse").split(",", -1));
-        if (bench.options.contains("--help") || !SERVERS.keySet().containsAll(names)) {
-            System.out.println(
-                    "usage: ./bourse bench fix [--seconds 10] [--warm-up 30] [--rates 2000,20000] [--sessions 100]"
-                            + " [--only null,quickfix,bourse] [--port 19800]");
-            return;
+    @Option(names = "--rates", paramLabel = "N", split = ",", description = "Orders a second.")
+    private List<Integer> rates = List.of(2_000, 20_000);
+
+    @Option(names = "--sessions", paramLabel = "N", description = "Sessions.")
+    private int sessions = 100;
+
+    @Option(names = "--only", paramLabel = "NAME", split = ",", description = "The acceptors.")
+    private List<String> names = List.of("null", "quickfix", "bourse");
+
+    @Option(names = "--port", paramLabel = "PORT", description = "First port of the exchange.")
+    private int exchangePort = 19_800;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (!SERVERS.keySet().containsAll(names)) {
+            throw new IllegalArgumentException(
+                    "--only: " + names + " is not allowed, allowed are null, quickfix and bourse");
         }
         System.out.println(
                 "acceptor  rate/s answers/s   p50 ms      p99    p99.9  cpu us: server database  load rejected");
         for (String name : names) {
-            bench.measure(name, Objects.requireNonNull(SERVERS.get(name)));
+            measure(name, Objects.requireNonNull(SERVERS.get(name)));
         }
-    }
-
-    private String option(String name, String fallback) {
-        return GatewayBench.text(options, name, fallback);
+        return 0;
     }
 
     private void measure(String name, ServerKind kind) throws IOException, InterruptedException {
-        double seconds = Double.parseDouble(option("--seconds", "10"));
+
         Path folder = Files.createTempDirectory("bourse-bench");
-        try (ChildJvm server = GatewayBench.start(kind, folder, Integer.parseInt(option("--port", "19800")), SETTINGS);
+        try (ChildJvm server = GatewayBench.start(kind, folder, exchangePort, SETTINGS);
                 OpenLoop loop = new OpenLoop(connect(kind, server, folder), PAUSE_NANOS)) {
-            loop.full(Double.parseDouble(option("--warm-up", "30")) / (kind.isGateway() ? 1 : 3));
-            for (String rate : option("--rates", "2000,20000").split(",", -1)) {
+            loop.full(warmUp / (kind.isGateway() ? 1 : 3));
+            for (int rate : rates) {
                 Usage before = Usage.of(server);
-                print(name, rate, loop.atRate(Double.parseDouble(rate), seconds), before, Usage.of(server));
+                print(name, String.valueOf(rate), loop.atRate(rate, seconds), before, Usage.of(server));
             }
             Usage before = Usage.of(server);
             print(name, "full", loop.full(seconds), before, Usage.of(server));
@@ -83,7 +91,7 @@ public final class FixBench {
 
     private List<FixConnection> connect(ServerKind kind, ChildJvm server, Path folder)
             throws IOException, InterruptedException {
-        int sessions = Integer.parseInt(option("--sessions", "100"));
+
         int fixPort = Integer.parseInt(server.await("fix"));
         int port = Integer.parseInt(server.await("ready"));
         server.discardOutput();

@@ -7,21 +7,24 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import org.HdrHistogram.Histogram;
 import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Measures throughput and latency of orders by REST and WebSocket. The server runs in its own process. For comparison,
  * a server with the same libraries answers at once.
- *
- * <p>{@code gateway [--seconds N] [--rates A,B] [--connections N] [--only KIND] [--ways rest,signed,socket] [--port
- * N]}. {@link AttackBench} runs {@code gateway attack ...}.
  */
-public final class GatewayBench {
+@Command(
+        name = "gateway",
+        subcommands = AttackBench.class,
+        description = "Orders by REST and WebSocket, beside a server that does nothing.")
+public final class GatewayBench implements Callable<Integer> {
     /** Removes the rate limits, because all requests come from one address. */
     static final List<String> UNLIMITED = List.of(
             "gateway.address-rate=10000000",
@@ -34,11 +37,23 @@ public final class GatewayBench {
     private static final double WARM_UP_SECONDS = 4;
     private static final int TOKEN_BYTES = 200;
 
-    private final double seconds;
-    private final List<Double> rates;
-    private final int connections;
-    private final List<Way> ways;
-    private final int exchangePort;
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
+    private double seconds = 10;
+
+    @Option(names = "--rates", paramLabel = "N", split = ",", description = "Orders a second.")
+    private List<Double> rates = List.of(500.0, 2_000.0);
+
+    @Option(names = "--connections", paramLabel = "N", description = "Connections.")
+    private int connections = 32;
+
+    @Option(names = "--only", paramLabel = "KIND", split = ",", description = "The servers.")
+    private List<ServerKind> kinds = List.of(ServerKind.values());
+
+    @Option(names = "--ways", paramLabel = "WAY", split = ",", description = "How orders are sent.")
+    private List<Way> ways = List.of(Way.values());
+
+    @Option(names = "--port", paramLabel = "PORT", description = "First port of the exchange.")
+    private int exchangePort = 19_800;
 
     /** The way in which orders are sent. */
     enum Way {
@@ -50,26 +65,8 @@ public final class GatewayBench {
         SOCKET
     }
 
-    private GatewayBench(List<String> options) {
-        seconds = Double.parseDouble(text(options, "--seconds", "10"));
-        rates = Arrays.stream(text(options, "--rates", "500,2000").split(","))
-                .map(Double::parseDouble)
-                .toList();
-        connections = Integer.parseInt(text(options, "--connections", "32"));
-        ways = Arrays.stream(text(options, "--ways", "rest,signed,socket").split(","))
-                .map(way -> Way.valueOf(way.toUpperCase(Locale.ROOT)))
-                .toList();
-        exchangePort = Integer.parseInt(text(options, "--port", "19800"));
-    }
-
-    /** Runs the measurements and prints them. */
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        List<String> options = Arrays.asList(arguments);
-        if (options.contains("attack")) {
-            AttackBench.run(options);
-            return;
-        }
-        GatewayBench bench = new GatewayBench(options);
+    @Override
+    public Integer call() throws IOException, InterruptedException {
         System.out.printf(
                 Locale.ROOT,
                 "%-19s %-7s %8s %9s %8s %8s %8s %8s %8s %9s %s%n",
@@ -84,17 +81,10 @@ public final class GatewayBench {
                 "max",
                 "cpu us",
                 "rejected");
-        String only = text(options, "--only", "").toUpperCase(Locale.ROOT);
-        for (ServerKind kind : ServerKind.values()) {
-            if (only.isEmpty() || Arrays.asList(only.split(",")).contains(kind.name())) {
-                bench.measure(kind);
-            }
+        for (ServerKind kind : kinds) {
+            measure(kind);
         }
-    }
-
-    static String text(List<String> options, String option, String fallback) {
-        int at = options.indexOf(option);
-        return at < 0 ? fallback : options.get(at + 1);
+        return 0;
     }
 
     /** Starts a server process. It prints {@code ready PORT} when it listens. */

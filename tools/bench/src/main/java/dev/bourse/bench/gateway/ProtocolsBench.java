@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
@@ -16,22 +17,32 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Measures the time from an order to its execution for all four protocols, beside a server that answers at once. Each
  * order buys from a large resting order. The protocols take turns, so that other load affects all of them.
- *
- * <p>{@code protocols [--rate N] [--seconds N] [--warm-up N] [--connections N] [--port N]}
  */
-public final class ProtocolsBench {
+@Command(name = "protocols", description = "From order to execution by binary messages, WebSocket, REST and FIX.")
+public final class ProtocolsBench implements Callable<Integer> {
     private static final double TURN_SECONDS = 2;
     private static final String ROW = "%-10s %8s %8s %8s %7s   %11s %8s %8s %7s%n";
 
-    private final int rate;
-    private final int seconds;
-    private final int warmUpSeconds;
-    private final int connections;
-    private final int exchangePort;
+    @Option(names = "--rate", paramLabel = "N", description = "Orders a second.")
+    private int rate = 2_000;
+
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
+    private int seconds = 10;
+
+    @Option(names = "--warm-up", paramLabel = "N", description = "Seconds before the measurements.")
+    private int warmUpSeconds = 10;
+
+    @Option(names = "--connections", paramLabel = "N", description = "Connections of each protocol.")
+    private int connections = 16;
+
+    @Option(names = "--port", paramLabel = "PORT", description = "First port of the exchange.")
+    private int exchangePort = 19_800;
 
     private enum OrderProtocol {
         BINARY,
@@ -60,20 +71,12 @@ public final class ProtocolsBench {
         }
     }
 
-    private ProtocolsBench(List<String> options) {
-        rate = Integer.parseInt(GatewayBench.text(options, "--rate", "2000"));
-        seconds = Integer.parseInt(GatewayBench.text(options, "--seconds", "10"));
-        warmUpSeconds = Integer.parseInt(GatewayBench.text(options, "--warm-up", "10"));
-        connections = Integer.parseInt(GatewayBench.text(options, "--connections", "16"));
-        exchangePort = Integer.parseInt(GatewayBench.text(options, "--port", "19800"));
-    }
+    @Override
+    public Integer call() throws IOException, InterruptedException {
 
-    /** Runs the measurements and prints them. */
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        ProtocolsBench bench = new ProtocolsBench(List.of(arguments));
-        System.out.printf("From order to execution at %d orders/s, with a journaled node%n", bench.rate);
-        List<ProtocolRun> real = bench.measure(ServerKind.GATEWAY);
-        List<ProtocolRun> empty = bench.measure(ServerKind.NULL);
+        System.out.printf("From order to execution at %d orders/s, with a journaled node%n", rate);
+        List<ProtocolRun> real = measure(ServerKind.GATEWAY);
+        List<ProtocolRun> empty = measure(ServerKind.NULL);
         System.out.printf(ROW, "protocol", "p50 us", "p99", "p99.9", "cpu us", "null: p50", "p99", "p99.9", "cpu us");
         for (OrderProtocol protocol : OrderProtocol.values()) {
             LongStream figures = Stream.of(real, empty)
@@ -83,6 +86,7 @@ public final class ProtocolsBench {
                     Stream.concat(Stream.of(Fields.word(protocol)), figures.boxed())
                             .toArray());
         }
+        return 0;
     }
 
     private List<ProtocolRun> measure(ServerKind kind) throws IOException, InterruptedException {

@@ -27,7 +27,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
 
 /**
  * {@code ./bourse bench history}: records a minute of 100,000 ticks/s of 5,000 instruments, then a day with one tick
@@ -58,12 +60,17 @@ public final class HistoryBench {
         files = new ParquetFiles(history);
     }
 
-    /** Runs the benchmark in a temporary folder. It has no arguments. */
-    public static void main(String[] arguments) throws IOException, SQLException {
-        Path folder = Files.createTempDirectory("bourse-bench-history");
-        new HistoryBench(folder.resolve("rate")).measureRate();
-        new HistoryBench(folder.resolve("day")).measureQueries();
-        System.out.println("The files are in " + folder);
+    /** The command that runs this benchmark. */
+    @Command(name = "history", description = "Ticks into Parquet files, and queries of a day.")
+    public static final class Start implements Callable<Integer> {
+        @Override
+        public Integer call() throws IOException, SQLException {
+            Path folder = Files.createTempDirectory("bourse-bench-history");
+            new HistoryBench(folder.resolve("rate")).measureRate();
+            new HistoryBench(folder.resolve("day")).measureQueries();
+            System.out.println("The files are in " + folder);
+            return 0;
+        }
     }
 
     /**

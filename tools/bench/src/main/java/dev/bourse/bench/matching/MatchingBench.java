@@ -9,51 +9,53 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Callable;
 import org.HdrHistogram.Histogram;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
-/**
- * Compares the order book with that of exchange-core, in turns in one JVM, with a dense and a sparse stream.
- *
- * <p>{@code MatchingBench [--runs N] [--warmup N] [--stream FILE] [--dense-only] [--scattered]}.
- */
-public final class MatchingBench {
+/** Compares the order book with that of exchange-core, in turns in one JVM, with a dense and a sparse stream. */
+@Command(name = "match", description = "The order book, beside that of exchange-core and one that does nothing.")
+public final class MatchingBench implements Callable<Integer> {
     private static final int PREFILL = 1_000;
 
-    private final int runs;
-    private final int warmUps;
+    @Option(names = "--runs", paramLabel = "N", description = "Measured runs.")
+    private int runs = 15;
+
+    @Option(names = "--warmup", paramLabel = "N", description = "Runs before them.")
+    private int warmUps = 6;
+
+    @Option(names = "--stream", paramLabel = "FILE", description = "The recorded commands of the dense stream.")
+    private Path dense =
+            Path.of(System.getenv().getOrDefault("BOURSE_DATA", "../shared/data"), "match", "stream.csv.gz");
+
+    @Option(names = "--dense-only", description = "Leaves out the sparse stream.")
+    private boolean denseOnly;
+
+    @Option(names = "--scattered", description = "Adds a stream in which nearly every order is alone at its price.")
+    private boolean scattered;
+
     private final com.sun.management.ThreadMXBean threads =
             (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    private MatchingBench(int runs, int warmUps) {
-        this.runs = runs;
-        this.warmUps = warmUps;
-    }
-
-    /** Runs all measurements and prints them. */
-    public static void main(String[] arguments) throws IOException, CommandFileException {
-        List<String> options = Arrays.asList(arguments);
-        MatchingBench bench = new MatchingBench(number(options, "--runs", 15), number(options, "--warmup", 6));
-        Path dense = Path.of(text(options, "--stream", defaultStream()));
+    @Override
+    public Integer call() throws IOException, CommandFileException {
         System.out.println("JVM " + Runtime.version() + ", collectors "
                 + ManagementFactory.getGarbageCollectorMXBeans().stream()
                         .map(GarbageCollectorMXBean::getName)
                         .toList() + ", " + Runtime.getRuntime().availableProcessors() + " processors");
         if (Files.exists(dense)) {
-            bench.compare(CommandColumns.read("dense", dense, PREFILL));
+            compare(CommandColumns.read("dense", dense, PREFILL));
         } else {
             System.out.println("dense stream SKIPPED: there is no file " + dense + ", set one with --stream");
         }
-        if (!options.contains("--dense-only")) {
-            bench.compare(SparseStream.generate(false));
+        if (!denseOnly) {
+            compare(SparseStream.generate(false));
         }
-        if (options.contains("--scattered")) {
-            bench.compare(SparseStream.generate(true));
+        if (scattered) {
+            compare(SparseStream.generate(true));
         }
-    }
-
-    private static String defaultStream() {
-        String data = System.getenv("BOURSE_DATA");
-        return (data == null ? "../shared/data" : data) + "/match/stream.csv.gz";
+        return 0;
     }
 
     private void compare(CommandColumns commands) {
@@ -97,15 +99,6 @@ public final class MatchingBench {
         System.out.printf(
                 "bourse is %.2f times as fast as exchange-core by the clock, %.2f times by processor time%n",
                 peer.median() / bourse.median(), peer.cpuMedian() / bourse.cpuMedian());
-    }
-
-    private static String text(List<String> options, String option, String fallback) {
-        int at = options.indexOf(option);
-        return at < 0 ? fallback : options.get(at + 1);
-    }
-
-    private static int number(List<String> options, String option, int fallback) {
-        return Integer.parseInt(text(options, option, Integer.toString(fallback)));
     }
 
     /** The measurements of one book with one stream. */

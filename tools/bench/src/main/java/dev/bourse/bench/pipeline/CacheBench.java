@@ -9,15 +9,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /**
  * Measures what the cache in Redis costs. The analysis gets the ticks of some seconds, each with 20 ticks of 5,000
  * instruments, in turns without a cache and with one. The printed processor times do not depend on other load. Then it
  * kills Redis, and measures how long a new server lacks any instrument.
- *
- * <p>Arguments: seconds of ticks (10), turns (2).
  */
-public final class CacheBench {
+@Command(name = "cache", description = "What the copy of states and signals in Redis costs.")
+public final class CacheBench implements Callable<Integer> {
     private static final int INSTRUMENTS = 5_000;
     private static final int BATCH = 256;
     private static final int TICKS_A_SECOND = 20;
@@ -27,37 +29,34 @@ public final class CacheBench {
 
     private static final double POLL_SECONDS = 0.01;
 
-    private final PrintStream out;
-    private final int seconds;
-    private final EmbeddedRedis redis;
+    private final PrintStream out = System.out;
 
-    private CacheBench(PrintStream out, int seconds, EmbeddedRedis redis) {
-        this.out = out;
-        this.seconds = seconds;
-        this.redis = redis;
-    }
+    @Parameters(index = "0", arity = "0..1", paramLabel = "SECONDS", description = "Seconds of ticks.")
+    private int seconds = 10;
 
-    /** Runs all measurements and prints a line for each. */
-    public static void main(String[] arguments) throws IOException {
-        int seconds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 10;
-        int turns = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 2;
+    @Parameters(index = "1", arity = "0..1", paramLabel = "TURNS", description = "Runs with the cache, and without.")
+    private int turns = 2;
+
+    @Override
+    public Integer call() throws IOException {
         Path folder = Files.createTempDirectory("bourse-cache");
         try (EmbeddedRedis redis = EmbeddedRedis.at(folder, FreePorts.tcp()).start()) {
-            CacheBench bench = new CacheBench(System.out, seconds, redis);
+
             Map<String, String> cache = Map.of("redis.url", redis.url());
             for (int turn = 0; turn < turns; turn++) {
-                bench.measure("without a cache", Map.of());
-                bench.measure("with the cache in Redis", cache);
+                measure(redis, "without a cache", Map.of());
+                measure(redis, "with the cache in Redis", cache);
             }
-            bench.restart(cache);
+            restart(redis, cache);
         }
+        return 0;
     }
 
-    private void measure(String what, Map<String, String> settings) {
+    private void measure(EmbeddedRedis redis, String what, Map<String, String> settings) {
         try (PipelineRun run = start(settings)) {
             long written = run.cached();
             long cpu = PipelineRun.cpuNanos();
-            Duration server = serverCpu();
+            Duration server = serverCpu(redis);
             for (int second = 1; second <= seconds; second++) {
                 feed(run, WARM_UP + second);
             }
@@ -67,12 +66,12 @@ public final class CacheBench {
                     what,
                     INSTRUMENTS * TICKS_A_SECOND,
                     (PipelineRun.cpuNanos() - cpu) / 1e6 / seconds,
-                    serverCpu().minus(server).toNanos() / 1e6 / seconds,
+                    serverCpu(redis).minus(server).toNanos() / 1e6 / seconds,
                     (run.cached() - written) / seconds);
         }
     }
 
-    private void restart(Map<String, String> settings) {
+    private void restart(EmbeddedRedis redis, Map<String, String> settings) {
         try (PipelineRun run = start(settings)) {
             redis.kill();
             feed(run, WARM_UP + 1);
@@ -102,7 +101,7 @@ public final class CacheBench {
         run.pass(WRITE_SECONDS);
     }
 
-    private Duration serverCpu() {
+    private static Duration serverCpu(EmbeddedRedis redis) {
         return ProcessHandle.of(redis.pid())
                 .flatMap(server -> server.info().totalCpuDuration())
                 .orElse(Duration.ZERO);

@@ -5,51 +5,58 @@ import dev.bourse.bench.pipeline.PipelineRun.Plan;
 import java.io.PrintStream;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /**
  * Measures the analysis in one process, with 5,000 instruments in 64 partitions. It measures the feed alone, the feed
  * with state, and all three groups. Then it measures all groups for a minute, and the latency from the time at which a
  * tick was due to its signal.
- *
- * <p>Arguments: seconds of each measurement (5), ticks in a batch (256), ticks a second for the latency (500000),
- * seconds of the long measurement (60, or 0 for none).
  */
-public final class PipelineBench {
+@Command(name = "pipeline", description = "From feed to signal in one process.")
+public final class PipelineBench implements Runnable {
     private static final int INSTRUMENTS = 5_000;
     private static final double SLICE_SECONDS = 5;
 
-    private final PrintStream out;
-    private final double seconds;
-    private final int batch;
+    private final PrintStream out = System.out;
 
-    private PipelineBench(PrintStream out, double seconds, int batch) {
-        this.out = out;
-        this.seconds = seconds;
-        this.batch = batch;
-    }
+    @Parameters(index = "0", arity = "0..1", paramLabel = "SECONDS", description = "Duration of each measurement.")
+    private double seconds = 5;
 
-    /** Runs all measurements and prints a line for each. */
-    public static void main(String[] arguments) {
-        double seconds = arguments.length > 0 ? Double.parseDouble(arguments[0]) : 5;
-        int batch = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 256;
-        double rate = arguments.length > 2 ? Double.parseDouble(arguments[2]) : 500_000;
-        double sustained = arguments.length > 3 ? Double.parseDouble(arguments[3]) : 60;
-        PipelineBench bench = new PipelineBench(System.out, seconds, batch);
+    @Parameters(index = "1", arity = "0..1", paramLabel = "BATCH", description = "Ticks in a batch.")
+    private int batch = 256;
+
+    @Parameters(
+            index = "2",
+            arity = "0..1",
+            paramLabel = "RATE",
+            description = "Ticks a second while the latency is measured.")
+    private double latencyRate = 500_000;
+
+    @Parameters(
+            index = "3",
+            arity = "0..1",
+            paramLabel = "SUSTAINED",
+            description = "Seconds of the long measurement, 0 for none.")
+    private double sustained = 60;
+
+    @Override
+    public void run() {
         for (LastStage lastStage : LastStage.values()) {
-            bench.throughput(lastStage);
+            throughput(lastStage);
         }
         if (sustained > 0) {
-            bench.sustained(sustained);
+            sustained(sustained);
         }
-        bench.latency(rate);
+        latency(latencyRate);
     }
 
-    private PipelineRun run(LastStage lastStage, double rate) {
+    private PipelineRun start(LastStage lastStage, double rate) {
         return new PipelineRun(new Plan(lastStage, INSTRUMENTS, batch, rate, 0, Long.MAX_VALUE));
     }
 
     private void throughput(LastStage lastStage) {
-        try (PipelineRun run = run(lastStage, 0)) {
+        try (PipelineRun run = start(lastStage, 0)) {
             run.pass(seconds); // warm-up
             long before = run.ticks();
             Passed passed = run.pass(seconds);
@@ -58,7 +65,7 @@ public final class PipelineBench {
     }
 
     private void sustained(double total) {
-        try (PipelineRun run = run(LastStage.CLASSIFICATION, 0)) {
+        try (PipelineRun run = start(LastStage.CLASSIFICATION, 0)) {
             run.pass(seconds);
             long first = run.ticks();
             double passedSeconds = 0;
@@ -86,7 +93,7 @@ public final class PipelineBench {
     }
 
     private void latency(double rate) {
-        try (PipelineRun run = run(LastStage.CLASSIFICATION, rate)) {
+        try (PipelineRun run = start(LastStage.CLASSIFICATION, rate)) {
             run.pass(seconds);
             run.latency().reset();
             long before = run.ticks();

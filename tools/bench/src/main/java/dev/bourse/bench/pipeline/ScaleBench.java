@@ -8,15 +8,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Measures processor time for a tick and memory for an instrument in the state group, for 1,000 to 100,000 instruments.
  * Each size has its own JVM with a heap of 1 GiB.
- *
- * <p>Arguments: {@code --seconds N} for each measurement (10), {@code --ticks N} of each instrument before memory is
- * measured (390, one a minute of a trading day), {@code --heap SIZE} (1g), {@code --svg FILE} for the plot.
  */
-public final class ScaleBench {
+@Command(name = "scale", description = "Memory and time of the state with 1,000 to 100,000 instruments.")
+public final class ScaleBench implements Callable<Integer> {
     private static final List<Integer> SIZES = List.of(1_000, 5_000, 20_000, 100_000);
     private static final int FULL_HISTORY = 500;
 
@@ -36,35 +38,30 @@ public final class ScaleBench {
     }
 
     private final PrintStream out = System.out;
-    private String seconds = "10";
-    private String ticks = "390";
+
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
+    private int seconds = 10;
+
+    @Option(
+            names = "--ticks",
+            paramLabel = "N",
+            description = "Ticks of each instrument before memory is measured, one a minute.")
+    private int ticks = 390;
+
+    @Option(names = "--heap", paramLabel = "SIZE", description = "Heap of each JVM.")
     private String heap = "1g";
 
-    private ScaleBench() {}
+    @Option(names = "--svg", paramLabel = "FILE", description = "Writes a plot.")
+    private @Nullable Path svg;
 
-    /** Runs all sizes and prints a line for each. */
-    public static void main(String[] arguments) throws IOException {
-        ScaleBench bench = new ScaleBench();
-        if (arguments.length % 2 != 0) {
-            throw new IllegalArgumentException(arguments[arguments.length - 1] + " needs a value after it");
-        }
-        Path svg = null;
-        for (int i = 0; i + 1 < arguments.length; i += 2) {
-            switch (arguments[i]) {
-                case "--seconds" -> bench.seconds = arguments[i + 1];
-                case "--ticks" -> bench.ticks = arguments[i + 1];
-                case "--heap" -> bench.heap = arguments[i + 1];
-                case "--svg" -> svg = Path.of(arguments[i + 1]);
-                default ->
-                    throw new IllegalArgumentException(
-                            "'" + arguments[i] + "' is not allowed, allowed are --seconds, --ticks, --heap and --svg");
-            }
-        }
-        List<Measured> measured = bench.run();
+    @Override
+    public Integer call() throws IOException {
+        List<Measured> measured = run();
         if (svg != null) {
             Files.writeString(svg, ScalePlot.of(measured));
-            bench.out.println("the plot is in " + svg);
+            out.println("the plot is in " + svg);
         }
+        return 0;
     }
 
     private List<Measured> run() {

@@ -26,11 +26,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /**
  * Measures the reports with a PostgreSQL server of its own, which forces each transaction to the disk.
@@ -64,27 +67,44 @@ public final class ReportingBench {
         this.server = server;
     }
 
-    /** Runs both measurements and prints a line for each. */
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        int commands = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 400_000;
-        long rows = arguments.length > 1 ? Long.parseLong(arguments[1]) : 10_000_000;
-        Path folder = Files.createTempDirectory("bourse-reporting");
-        Vertx vertx = Vertx.vertx();
-        try (EmbeddedPostgres server =
-                EmbeddedPostgres.at(folder, FreePorts.tcp()).start()) {
-            Settings settings = Settings.of(Map.of("database.url", server.url()));
-            ReportingBench bench = new ReportingBench(
-                    System.out,
-                    vertx,
-                    Database.of(vertx, DatabaseOptions.from(settings)),
-                    ProcessHandle.of(server.pid()).orElseThrow());
-            bench.write(commands);
-            if (rows > 0) {
-                bench.query(rows);
+    /** The command that runs this benchmark. */
+    @Command(name = "reporting", description = "Executions into PostgreSQL, and the trade history.")
+    public static final class Start implements Callable<Integer> {
+        @Parameters(
+                index = "0",
+                arity = "0..1",
+                paramLabel = "COMMANDS",
+                description = "Commands whose executions are written.")
+        private int commands = 400_000;
+
+        @Parameters(
+                index = "1",
+                arity = "0..1",
+                paramLabel = "ROWS",
+                description = "Rows in the queried history, 0 for no queries.")
+        private long rows = 10_000_000;
+
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            Path folder = Files.createTempDirectory("bourse-reporting");
+            Vertx vertx = Vertx.vertx();
+            try (EmbeddedPostgres server =
+                    EmbeddedPostgres.at(folder, FreePorts.tcp()).start()) {
+                Settings settings = Settings.of(Map.of("database.url", server.url()));
+                ReportingBench bench = new ReportingBench(
+                        System.out,
+                        vertx,
+                        Database.of(vertx, DatabaseOptions.from(settings)),
+                        ProcessHandle.of(server.pid()).orElseThrow());
+                bench.write(commands);
+                if (rows > 0) {
+                    bench.query(rows);
+                }
+                await(vertx.close());
+            } finally {
+                IoUtil.delete(folder.toFile(), true);
             }
-            await(vertx.close());
-        } finally {
-            IoUtil.delete(folder.toFile(), true);
+            return 0;
         }
     }
 

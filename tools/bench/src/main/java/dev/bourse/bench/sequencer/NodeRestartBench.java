@@ -8,21 +8,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Measures the restart of a node that has a long journal and no snapshot. The time ends when the node leads, has
  * applied all commands, and answers a client.
  */
-final class NodeRestartBench {
+@Command(name = "restart", description = "The start of a node with a long journal.")
+final class NodeRestartBench implements Callable<Integer> {
     private static final int INSTRUMENTS = 100;
     private static final int ACCOUNTS = 1_000;
 
-    private NodeRestartBench() {}
+    @Option(names = "--commands", paramLabel = "N", description = "Commands in the journal.")
+    private long commands = 10_000_000;
 
-    static void run(long commands, int port, int syncLevel) throws IOException {
+    @Option(names = "--port", paramLabel = "PORT", description = "First port of the exchange.")
+    private int port = 19_700;
+
+    @Option(names = "--sync", paramLabel = "LEVEL", description = "The setting exchange.sync-level.")
+    private int syncLevel;
+
+    @Override
+    public Integer call() throws IOException {
         Path directory = Files.createTempDirectory("bourse-bench");
         NodeOptions options = NodeOptions.local(directory.resolve("node"), 0, 1, port)
                 .withSyncLevel(syncLevel)
@@ -40,6 +52,7 @@ final class NodeRestartBench {
         } finally {
             IoUtil.delete(directory.toFile(), true);
         }
+        return 0;
     }
 
     private static long fill(NodeOptions options, long commands) {

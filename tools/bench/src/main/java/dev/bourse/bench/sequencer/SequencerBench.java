@@ -15,96 +15,81 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Supplier;
+import java.util.concurrent.Callable;
 import org.HdrHistogram.Histogram;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
-/**
- * Measures latency at fixed rates and the highest throughput, with one node and with three.
- *
- * <p>{@code sequencer [--seconds N] [--full N] [--rates A,B] [--nodes 1|3] [--only alone|nothing|exchange] [--port N]
- * [--sync N] [--clients N] [--accounts N] [--instruments N]}.
- *
- * <p>{@code sequencer restart [--commands N] [--port N] [--sync N]} runs {@link NodeRestartBench}.
- */
-public final class SequencerBench {
+/** Measures latency at fixed rates and the highest throughput, with one node and with three. */
+@Command(
+        name = "sequencer",
+        subcommands = NodeRestartBench.class,
+        description = "Orders through one node or three, beside a service that does nothing.")
+public final class SequencerBench implements Callable<Integer> {
     private static final int WARM_UP_SECONDS = 5;
     private static final int IDLE_SECONDS = 5;
     private static final int ALONE_SECONDS = 4;
 
-    private final int seconds;
-    private final int fullSeconds;
-    private final List<Long> rates;
-    private final int port;
-    private final int syncLevel;
-    private final int clients;
-    private final Supplier<OrderFlow> flows;
-
-    private SequencerBench(
-            int seconds,
-            int fullSeconds,
-            List<Long> rates,
-            int port,
-            int syncLevel,
-            int clients,
-            Supplier<OrderFlow> flows) {
-        this.seconds = seconds;
-        this.fullSeconds = fullSeconds;
-        this.rates = rates;
-        this.port = port;
-        this.syncLevel = syncLevel;
-        this.clients = clients;
-        this.flows = flows;
+    private enum Service {
+        ALONE,
+        NOTHING,
+        EXCHANGE
     }
 
-    /** Runs the measurements and prints them. */
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        List<String> options = Arrays.asList(arguments);
-        if (options.contains("restart")) {
-            NodeRestartBench.run(
-                    Long.parseLong(text(options, "--commands", "10000000")),
-                    Integer.parseInt(text(options, "--port", "19700")),
-                    Integer.parseInt(text(options, "--sync", "0")));
-            return;
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration of a measurement at a rate.")
+    private int seconds = 20;
+
+    @Option(names = "--full", paramLabel = "N", description = "Seconds at full speed.")
+    private int fullSeconds = 10;
+
+    @Option(names = "--rates", paramLabel = "N", split = ",", description = "Orders a second.")
+    private List<Long> rates = List.of(43_000L, 215_000L);
+
+    @Option(names = "--nodes", paramLabel = "1|3", split = ",", description = "Sizes of the cluster.")
+    private List<Integer> sizes = List.of(1, 3);
+
+    @Option(names = "--only", paramLabel = "SERVICE", split = ",", description = "The services.")
+    private List<Service> services = List.of(Service.values());
+
+    @Option(names = "--port", paramLabel = "PORT", description = "First port of the exchange.")
+    private int port = 19_700;
+
+    @Option(names = "--sync", paramLabel = "LEVEL", description = "The setting exchange.sync-level.")
+    private int syncLevel;
+
+    @Option(names = "--clients", paramLabel = "N", description = "Clients.")
+    private int clients = 1;
+
+    @Option(names = "--accounts", paramLabel = "N", description = "Accounts.")
+    private int accounts = 1_000;
+
+    @Option(names = "--instruments", paramLabel = "N", description = "Instruments.")
+    private int instruments = 100;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (!List.of(1, 3).containsAll(sizes)) {
+            throw new IllegalArgumentException("--nodes: " + sizes + " is not allowed, allowed are 1 and 3");
         }
-        List<Long> rates = Arrays.stream(
-                        text(options, "--rates", "43000,215000").split(","))
-                .map(Long::parseLong)
-                .toList();
-        int nodes = Integer.parseInt(text(options, "--nodes", "0"));
-        int accounts = Integer.parseInt(text(options, "--accounts", "1000"));
-        int instruments = Integer.parseInt(text(options, "--instruments", "100"));
-        Supplier<OrderFlow> flows = () -> new OrderFlow(instruments, accounts);
-        SequencerBench bench = new SequencerBench(
-                Integer.parseInt(text(options, "--seconds", "20")),
-                Integer.parseInt(text(options, "--full", "10")),
-                rates,
-                Integer.parseInt(text(options, "--port", "19700")),
-                Integer.parseInt(text(options, "--sync", "0")),
-                Integer.parseInt(text(options, "--clients", "1")),
-                flows);
         System.out.printf(
                 Locale.ROOT, "%d accounts, %d instruments, %d orders open%n", accounts, instruments, 64 * accounts);
         printHeadings();
-        String only = text(options, "--only", "").toUpperCase(Locale.ROOT);
-        if (nodes != 3) {
-            if (only.isEmpty() || only.equals("ALONE")) {
-                ServiceAlone.run(flows, ALONE_SECONDS);
-            }
-            for (BenchNode.Kind kind : BenchNode.Kind.values()) {
-                if (only.isEmpty() || only.equals(kind.name())) {
-                    bench.oneNode(kind);
-                }
+        for (Service service : sizes.contains(1) ? services : List.<Service>of()) {
+            if (service == Service.ALONE) {
+                ServiceAlone.run(this::flow, ALONE_SECONDS);
+            } else {
+                oneNode(BenchNode.Kind.valueOf(service.name()));
             }
         }
-        if (nodes != 1 && (only.isEmpty() || only.equals(BenchNode.Kind.EXCHANGE.name()))) {
-            bench.threeNodes();
+        if (sizes.contains(3) && services.contains(Service.EXCHANGE)) {
+            threeNodes();
         }
+        return 0;
     }
 
     private static void printHeadings() {
@@ -129,8 +114,8 @@ public final class SequencerBench {
         NodeOptions options =
                 NodeOptions.local(directory.resolve("node"), 0, 1, port).withSyncLevel(syncLevel);
         try (SequencerNode node = BenchNode.start(kind, options);
-                LoadClient client = new LoadClient(
-                        node.driverDirectory(), ClientOptions.local(node.keys()), flows.get(), clients)) {
+                LoadClient client =
+                        new LoadClient(node.driverDirectory(), ClientOptions.local(node.keys()), flow(), clients)) {
             measure("one node, " + kind.name().toLowerCase(Locale.ROOT), client);
             System.out.printf(Locale.ROOT, "  idle: %.1f %% of a core%n", 100 * idleCores());
         } finally {
@@ -156,7 +141,7 @@ public final class SequencerBench {
             try (LoadClient client = new LoadClient(
                     driver.aeronDirectoryName(),
                     ClientOptions.remote(options.ingressEndpoints(), "127.0.0.1", keys),
-                    flows.get(),
+                    flow(),
                     clients)) {
                 measure("three nodes, exchange", client);
             }
@@ -229,8 +214,7 @@ public final class SequencerBench {
                 result.unknown());
     }
 
-    private static String text(List<String> options, String option, String fallback) {
-        int at = options.indexOf(option);
-        return at < 0 ? fallback : options.get(at + 1);
+    private OrderFlow flow() {
+        return new OrderFlow(instruments, accounts);
     }
 }

@@ -136,6 +136,8 @@ final class Packages {
         "dev.bourse.cli.configure.ConfigCommand",
         // The main thread and the shutdown hook of the supervisor.
         "dev.bourse.cli.supervise.SuperviseCommand",
+        // The main thread of the failure suite, a benchmark or a test. The supervisor uses only its futures.
+        "dev.bourse.cli.cluster.GroupProcess",
         // The main thread of a command.
         "dev.bourse.classification.registry.EngineCommand",
         // The main thread of the failure suite.

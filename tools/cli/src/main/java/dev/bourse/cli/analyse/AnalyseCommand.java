@@ -2,19 +2,18 @@ package dev.bourse.cli.analyse;
 
 import dev.bourse.data.file.Recording;
 import dev.bourse.data.record.FeedReport;
-import dev.bourse.platform.file.FileFailures;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.tables.TableFormat;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,10 +23,11 @@ import picocli.CommandLine.Spec;
 /** {@code bourse analyse FILE... --out DIR}: writes the states, bars and signals of recorded files. */
 @Command(
         name = "analyse",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
-        description = "Runs state and classification over recorded files and writes bars, states, signals"
-                + " and rejects.csv.")
+        description = {
+            "Writes bars, states and signals for files of trades, quotes or bars.",
+            "Rows that cannot be used go to rejects.csv. The exit code is 1 for an invalid file or setting, 2 for an"
+                    + " invalid command line, and 3 if rows were dropped."
+        })
 public final class AnalyseCommand implements Callable<Integer> {
 
     @Spec
@@ -39,73 +39,48 @@ public final class AnalyseCommand implements Callable<Integer> {
     @Mixin
     private final AnalysisOptions options = new AnalysisOptions();
 
-    @Option(names = "--out", paramLabel = "DIR", description = "folder of the output files (result)")
+    @Option(names = "--out", paramLabel = "DIR", description = "Folder of the output files (default: result).")
     private Path directory = Path.of("result");
 
-    @Option(names = "--format", description = "format of the output files: csv, parquet or arrow (csv)")
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "Format of the output files: csv, parquet or arrow (default: csv).")
     private TableFormat format = TableFormat.CSV;
 
-    @Option(names = "--trades", description = "also writes each trade with the quote in force")
+    @Option(names = "--trades", description = "Also writes each trade with the quote in force.")
     private boolean trades;
 
-    @Option(names = "--partitions", description = "number of partitions, which does not change the output (1)")
+    @Option(
+            names = "--partitions",
+            paramLabel = "N",
+            description = "Number of partitions, which does not change the output (default: 1).")
     private int partitions = 1;
 
     @Option(
             names = "--engines",
             split = ",",
             paramLabel = "ENGINE",
-            description = "ids of engines, or .py and .onnx files (range,crossover,reversion)")
+            description = "Ids of engines, or .py and .onnx files (default: range,crossover,reversion).")
     private List<String> engines = new ArrayList<>();
 
-    @Option(
-            names = "--warm-up",
-            paramLabel = "ROWS",
-            description =
-                    "ticks of a file above 1 MB to run first without output, so that the code is compiled (100000)")
-    private int warmUpRows = 100_000;
-
-    /**
-     * Runs the command. The exit code is 0, 1 for an invalid file or setting, 2 for an invalid command line, or 3 if
-     * rows were dropped.
-     */
-    public static void main(String[] arguments) {
-        System.exit(new CommandLine(new AnalyseCommand()).execute(arguments));
-    }
-
     @Override
-    public Integer call() {
-        try {
-            return warmUpAndRun();
-        } catch (IOException | UncheckedIOException | IllegalArgumentException | IllegalStateException invalid) {
-            CommandLine line = commandLine();
-            line.getErr().println("bourse: " + FileFailures.message(invalid));
-            line.getErr().flush();
-            return 1;
-        }
-    }
-
-    /** The sample is read first, so that a second processor compiles the reader while the engines load. */
-    private int warmUpAndRun() throws IOException {
+    public Integer call() throws IOException {
         input.checkOutput(directory);
-        long began = System.nanoTime();
-        try (Recording sample = input.sample(options.settings(), warmUpRows).orElse(null)) {
-            double sampleSeconds = secondsSince(began);
-            try (NamedEngines loaded = NamedEngines.load(engines, options)) {
-                return run(loaded, sample == null ? 0 : sampleSeconds + warmUp(sample, loaded));
-            }
+        try (NamedEngines loaded = NamedEngines.load(engines, options)) {
+            return run(loaded, Objects.requireNonNull(spec).commandLine().getOut());
         }
     }
 
-    private int run(NamedEngines loaded, double warmUpSeconds) throws IOException {
+    private int run(NamedEngines loaded, PrintWriter out) throws IOException {
         long began = System.nanoTime();
         try (ResultFolder results = new ResultFolder(directory);
-                InputReport report =
-                        new InputReport(results.unfinished(), commandLine().getOut());
+                InputReport report = new InputReport(results.unfinished(), out);
                 Recording recording = input.read(options.settings(), report)) {
             double readSeconds = secondsSince(began);
             Analysis.Result result;
-            try (Analysis analysis = analysis(results.unfinished(), format, loaded, recording)) {
+            try (Analysis analysis = new Analysis(
+                    results.unfinished(), format, new Partitions(partitions), options, loaded, recording)) {
                 result = analysis.run();
             }
             if (trades) {
@@ -114,35 +89,18 @@ public final class AnalyseCommand implements Callable<Integer> {
             double seconds = secondsSince(began);
             int code = report.conclude(recording.report());
             results.publish();
-            print(recording.report(), result, seconds, readSeconds, warmUpSeconds);
+            print(recording.report(), result, seconds, readSeconds, out);
             return code;
         }
-    }
-
-    /** Processes the first ticks without output, so that the code is compiled. Returns the seconds that it took. */
-    private double warmUp(Recording sample, NamedEngines loaded) throws IOException {
-        long began = System.nanoTime();
-        if (loaded.direct().isPresent()) {
-            try (ResultFolder discarded = new ResultFolder(directory);
-                    Analysis analysis = analysis(discarded.unfinished(), TableFormat.CSV, loaded, sample)) {
-                analysis.run();
-            }
-        }
-        return secondsSince(began);
-    }
-
-    private Analysis analysis(Path into, TableFormat as, NamedEngines loaded, Recording recording) throws IOException {
-        return new Analysis(into, as, new Partitions(partitions), options, loaded, recording);
     }
 
     private static double secondsSince(long nanos) {
         return (System.nanoTime() - nanos) / 1e9;
     }
 
-    private void print(
-            FeedReport report, Analysis.Result result, double seconds, double readSeconds, double warmUpSeconds) {
+    private void print(FeedReport report, Analysis.Result result, double seconds, double readSeconds, PrintWriter out) {
         double sinceStart = ManagementFactory.getRuntimeMXBean().getUptime() / 1e3;
-        var out = commandLine().getOut();
+
         if (result.estimates() > 0) {
             out.println("note      cancels that left estimated prices in a bar: " + result.estimates()
                     + ". A larger --set state.ticks=N keeps more trades");
@@ -161,19 +119,11 @@ public final class AnalyseCommand implements Callable<Integer> {
         out.printf(
                 Locale.ROOT,
                 "time      %.3f s from opening the files to the last row, %.3f s of it reading: %,.0f rows/s,"
-                        + " start-up %.3f s, of that warm-up %.3f s%n",
+                        + " start-up %.3f s%n",
                 seconds,
                 readSeconds,
                 report.accepted() / seconds,
-                sinceStart - seconds,
-                warmUpSeconds);
+                sinceStart - seconds);
         out.flush();
-    }
-
-    private CommandLine commandLine() {
-        if (spec == null) {
-            throw new IllegalStateException("not run by picocli");
-        }
-        return spec.commandLine();
     }
 }

@@ -17,13 +17,15 @@ public final class AnalysisOptions {
 
     @Option(
             names = "--calendar",
-            description = "trading calendar: continuous, us-equities, us-futures or a file (continuous)")
+            paramLabel = "CALENDAR",
+            description = "Trading calendar: continuous, us-equities, us-futures or a file (default:" + " continuous).")
     private @Nullable String calendar;
 
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "any other setting of the state and classification groups, for example state.lookbacks=20,50")
+            description =
+                    "Any other setting of the state and classification groups, for example" + " state.lookbacks=20,50.")
     private Map<String, String> settings = Map.of();
 
     private @Nullable StateOptions state;

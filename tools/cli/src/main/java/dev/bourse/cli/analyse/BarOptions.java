@@ -15,15 +15,16 @@ public final class BarOptions {
             names = "--bars",
             split = ",",
             paramLabel = "SIZE",
-            description = "bars by time (10s, 4h, session), ticks (500t), volume (2.5v) or value (1000000val)"
-                    + " (1m,5m,1h,1d,1w,1mo)")
+            description = "Bars by time (10s, 4h, session), ticks (500t), volume (2.5v) or value (1000000val)"
+                    + " (default: 1m,5m,1h,1d,1w,1mo).")
     private List<String> sizes = new ArrayList<>();
 
     @Option(
             names = "--indicators",
             split = ",",
             paramLabel = "NAME",
-            description = "indicators over all bars, such as rsi,macd,bollinger:20:2, or over some, such as atr:14@5m")
+            description =
+                    "Indicators over all bars, such as rsi,macd,bollinger:20:2, or over some, such as" + " atr:14@5m.")
     private List<String> indicators = new ArrayList<>();
 
     /**

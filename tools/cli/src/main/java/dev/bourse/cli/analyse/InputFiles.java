@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -20,46 +19,56 @@ import picocli.CommandLine.Parameters;
 
 /** The files of a command, and the options that say how to read them. The options are the settings of the file feed. */
 public final class InputFiles {
-    private static final long LARGE_BYTES = 1_000_000;
 
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
-            description = "files or folders with trades, quotes or bars: CSV, JSON, Parquet or ITCH 5.0,"
-                    + " also in gz, zst or zip")
+            description = "Files or folders with trades, quotes or bars: CSV, JSON, Parquet or ITCH 5.0, also"
+                    + " in gz, zst or zip.")
     private List<Path> paths = List.of();
 
     @Option(
             names = "--columns",
             paramLabel = "ROLE=COLUMN,...",
-            description = "columns by name or number, such as time=ts,price=p,size=3 (by their usual names)")
+            description =
+                    "Columns by name or number, such as time=ts,price=p,size=3 (default: by their usual" + " names).")
     private @Nullable String columns;
 
-    @Option(names = "--symbol", description = "symbol of rows that have none (from the file's name)")
+    @Option(
+            names = "--symbol",
+            paramLabel = "SYMBOL",
+            description = "Symbol of rows that have none (default: from the file's name).")
     private @Nullable String symbol;
 
-    @Option(names = "--zone", description = "zone of times that have none, such as America/New_York (UTC)")
+    @Option(
+            names = "--zone",
+            paramLabel = "ZONE",
+            description = "Zone of times that have none, such as America/New_York (default: UTC).")
     private @Nullable String zone;
 
-    @Option(names = "--date", description = "date of rows that have only a time of day (from the file's name)")
+    @Option(
+            names = "--date",
+            paramLabel = "YYYY-MM-DD",
+            description = "Date of rows that have only a time of day (default: from the file's name).")
     private @Nullable String date;
 
-    @Option(names = "--time-unit", paramLabel = "s|ms|us|ns", description = "unit of times that are numbers")
+    @Option(names = "--time-unit", paramLabel = "s|ms|us|ns", description = "Unit of times that are numbers.")
     private @Nullable String timeUnit;
 
-    @Option(names = "--date-order", paramLabel = "dmy|mdy", description = "order in dates such as 03/04/2025")
+    @Option(names = "--date-order", paramLabel = "dmy|mdy", description = "Order in dates such as 03/04/2025.")
     private @Nullable String dateOrder;
 
-    @Option(names = "--decimal-mark", paramLabel = "point|comma", description = "character before the decimals")
+    @Option(names = "--decimal-mark", paramLabel = "point|comma", description = "Character before the decimals.")
     private @Nullable String decimalMark;
 
     @Option(
             names = "--price-decimals",
             paramLabel = "N",
-            description = "decimals of all prices. Prices with more are rejected (those that each symbol needs)")
+            description = "Decimals of all prices. Prices with more are rejected (default: those that each"
+                    + " symbol needs).")
     private @Nullable String priceDecimals;
 
-    @Option(names = "--size-decimals", paramLabel = "N", description = "decimals of sizes, in the same way")
+    @Option(names = "--size-decimals", paramLabel = "N", description = "Decimals of sizes, in the same way.")
     private @Nullable String sizeDecimals;
 
     /**
@@ -71,22 +80,6 @@ public final class InputFiles {
      */
     public Recording read(Map<String, String> settings, ReadListener listener) throws IOException {
         return Recording.read(paths, options(settings), new LocalInstruments(Universe.EMPTY, true), listener);
-    }
-
-    /** Reads the first ticks without a report. Empty unless the first file is large and needs no unpacking. */
-    Optional<Recording> sample(Map<String, String> settings, int ticks) throws IOException {
-        Path first = paths.getFirst();
-        if (ticks <= 0
-                || !Files.isRegularFile(first)
-                || Files.size(first) <= LARGE_BYTES
-                || first.toString().endsWith(".zip")) {
-            return Optional.empty();
-        }
-        return Optional.of(Recording.read(
-                List.of(first),
-                options(settings).first(ticks),
-                new LocalInstruments(Universe.EMPTY, true),
-                ReadListener.NONE));
     }
 
     private FileOptions options(Map<String, String> settings) {

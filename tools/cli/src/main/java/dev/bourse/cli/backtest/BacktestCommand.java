@@ -6,7 +6,6 @@ import dev.bourse.cli.analyse.InputReport;
 import dev.bourse.cli.analyse.NamedEngines;
 import dev.bourse.cli.analyse.ResultFolder;
 import dev.bourse.data.file.Recording;
-import dev.bourse.platform.file.FileFailures;
 import dev.bourse.simulation.backtest.Backtest;
 import dev.bourse.simulation.backtest.BacktestResult;
 import dev.bourse.simulation.backtest.BacktestTerms;
@@ -15,7 +14,6 @@ import dev.bourse.simulation.backtest.report.ReportPage;
 import dev.bourse.tables.TableFormat;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -27,7 +25,6 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,10 +34,10 @@ import picocli.CommandLine.Spec;
 /** {@code bourse backtest --engine E FILE...}: trades the signals of an engine in a recorded market. */
 @Command(
         name = "backtest",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
-        description = "Trades the signals of an engine in recorded files, and writes trades, equity, measures and"
-                + " report.html.")
+        description = {
+            "Trades the signals of an engine in recorded files.",
+            "It writes trades, equity, measures and report.html. The exit codes are those of analyse."
+        })
 public final class BacktestCommand implements Callable<Integer> {
     private static final String PAGE = "report.html";
     private static final String LINE = "%-20s %s%n";
@@ -48,13 +45,21 @@ public final class BacktestCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Option(names = "--engine", required = true, description = "range, crossover, reversion, or a .py or .onnx file")
+    @Option(
+            names = "--engine",
+            paramLabel = "ENGINE",
+            required = true,
+            description = "The engine: range, crossover, reversion, or a .py or .onnx file.")
     private String engine = "";
 
-    @Option(names = "--out", paramLabel = "DIR", description = "folder of the output files (result)")
+    @Option(names = "--out", paramLabel = "DIR", description = "Folder of the output files (default: result).")
     private Path directory = Path.of("result");
 
-    @Option(names = "--format", split = ",", description = "formats of the tables: csv, parquet, arrow (csv,parquet)")
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            split = ",",
+            description = "Formats of the tables: csv, parquet, arrow (default: csv,parquet).")
     private Set<TableFormat> formats = EnumSet.of(TableFormat.CSV, TableFormat.PARQUET);
 
     @Mixin
@@ -66,24 +71,15 @@ public final class BacktestCommand implements Callable<Integer> {
     @Mixin
     private final InputFiles input = new InputFiles();
 
-    /** Runs the command. The exit codes are those of {@code analyse}. */
-    public static void main(String[] arguments) {
-        System.exit(new CommandLine(new BacktestCommand()).execute(arguments));
-    }
-
     @Override
-    public Integer call() {
-        CommandLine line = Objects.requireNonNull(spec).commandLine();
+    public Integer call() throws IOException {
         try (NamedEngines engines = NamedEngines.load(List.of(engine), analysis)) {
-            return run(engines, line.getOut());
-        } catch (IOException | UncheckedIOException | IllegalArgumentException | IllegalStateException failed) {
-            line.getErr().println("bourse: " + FileFailures.message(failed));
-            return 1;
+            return run(engines, Objects.requireNonNull(spec).commandLine().getOut());
         } catch (ArithmeticException overflow) {
-            line.getErr()
-                    .println("bourse: a number does not fit (" + overflow.getMessage()
-                            + "), check --cash, --quantity, --slippage-bps, --latency and the strategy");
-            return 1;
+            throw new IllegalArgumentException(
+                    "a number does not fit (" + overflow.getMessage()
+                            + "), check --cash, --quantity, --slippage-bps, --latency and the strategy",
+                    overflow);
         }
     }
 

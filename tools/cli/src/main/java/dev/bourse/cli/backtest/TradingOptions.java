@@ -32,43 +32,57 @@ final class TradingOptions {
     private static final Set<String> USUAL_LONG = Set.of("UP", "BUY", "LONG", "ABOVE", "NEW_HIGH", "LOW");
     private static final Set<String> USUAL_SHORT = Set.of("DOWN", "SELL", "SHORT", "BELOW", "NEW_LOW", "HIGH");
 
-    @Option(names = "--long", split = ",", paramLabel = "CLASS", description = "classes to be long in (by name)")
+    @Option(
+            names = "--long",
+            split = ",",
+            paramLabel = "CLASS",
+            description = "Classes to be long in (default: by name).")
     private Set<String> longClasses = new TreeSet<>();
 
-    @Option(names = "--short", split = ",", paramLabel = "CLASS", description = "classes to be short in (by name)")
+    @Option(
+            names = "--short",
+            split = ",",
+            paramLabel = "CLASS",
+            description = "Classes to be short in (default: by name).")
     private Set<String> shortClasses = new TreeSet<>();
 
-    @Option(names = "--hold", split = ",", paramLabel = "CLASS", description = "classes that keep the position")
+    @Option(names = "--hold", split = ",", paramLabel = "CLASS", description = "Classes that keep the position.")
     private Set<String> holdClasses = new TreeSet<>();
 
-    @Option(names = "--cash", paramLabel = "AMOUNT", description = "money at the start (100000)")
+    @Option(names = "--cash", paramLabel = "AMOUNT", description = "Money at the start (default: 100000).")
     private BigDecimal cash = new BigDecimal(100_000);
 
-    @Option(names = "--quantity", paramLabel = "N", description = "size of a position (an equal share of the cash)")
+    @Option(
+            names = "--quantity",
+            paramLabel = "N",
+            description = "Size of a position (default: an equal share of the cash).")
     private @Nullable BigDecimal quantity;
 
-    @Option(names = "--strategy", paramLabel = "JAR", description = "your own TradingStrategy")
+    @Option(names = "--strategy", paramLabel = "JAR", description = "Your own TradingStrategy.")
     private @Nullable Path jar;
 
-    @Option(names = "--latency", paramLabel = "TIME", description = "from a signal to the market (10ms)")
+    @Option(names = "--latency", paramLabel = "TIME", description = "From a signal to the market (default: 10ms).")
     private String latency = "10ms";
 
-    @Option(names = "--fee-bps", paramLabel = "N", description = "fee in basis points of the value (1)")
+    @Option(names = "--fee-bps", paramLabel = "N", description = "Fee in basis points of the value (default: 1).")
     private BigDecimal feeBps = BigDecimal.ONE;
 
-    @Option(names = "--maker-fee-bps", paramLabel = "N", description = "fee of resting orders (as --fee-bps)")
+    @Option(names = "--maker-fee-bps", paramLabel = "N", description = "Fee of resting orders (default: as --fee-bps).")
     private @Nullable BigDecimal makerFeeBps;
 
-    @Option(names = "--fee-per-unit", paramLabel = "AMOUNT", description = "further fee for each share (0)")
+    @Option(names = "--fee-per-unit", paramLabel = "AMOUNT", description = "Further fee for each share (default: 0).")
     private BigDecimal feePerUnit = BigDecimal.ZERO;
 
-    @Option(names = "--slippage-bps", paramLabel = "N", description = "makes each price that is taken worse (0)")
+    @Option(
+            names = "--slippage-bps",
+            paramLabel = "N",
+            description = "Makes each price that is taken worse (default: 0).")
     private BigDecimal slippageBps = BigDecimal.ZERO;
 
-    @Option(names = "--money-decimals", paramLabel = "N", description = "decimals of fees and amounts (2)")
+    @Option(names = "--money-decimals", paramLabel = "N", description = "Decimals of fees and amounts (default: 2).")
     private int moneyDecimals = 2;
 
-    @Option(names = "--interval", paramLabel = "TIME", description = "between two rows of the equity (1m)")
+    @Option(names = "--interval", paramLabel = "TIME", description = "Between two rows of the equity (default: 1m).")
     private String interval = "1m";
 
     /** @throws IllegalArgumentException if an option is invalid */

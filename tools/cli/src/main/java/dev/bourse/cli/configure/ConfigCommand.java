@@ -1,78 +1,299 @@
 package dev.bourse.cli.configure;
 
+import dev.bourse.cli.cluster.GroupName;
+import dev.bourse.gateway.GatewayGroup;
+import dev.bourse.platform.config.CommandSettings;
+import dev.bourse.platform.config.LiveSettings;
+import dev.bourse.platform.config.Setting;
+import dev.bourse.platform.config.SettingSources;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.SettingsReview;
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.config.store.ChangeResult;
+import dev.bourse.platform.config.store.Configuration;
+import dev.bourse.platform.config.store.ConfigurationChange;
+import dev.bourse.platform.config.store.ConfigurationService;
+import dev.bourse.platform.launch.Application;
+import dev.bourse.platform.launch.CommandLines;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.redis.RedisAddress;
+import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.platform.telemetry.Logging;
+import dev.bourse.platform.time.Clock;
 import dev.bourse.servers.EmbeddedRedis;
+import dev.bourse.standalone.participants.ParticipantsGroup;
+import dev.bourse.standalone.trading.TradingGroup;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.io.PrintStream;
-import java.util.Arrays;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
+import java.util.OptionalLong;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/** {@code ./bourse config}: shows and changes the configuration in Redis. The exit code is 1 if nothing was done. */
-public final class ConfigCommand {
-    private static final List<String> USAGE = List.of(
-            "usage: ./bourse config get [KEY ...]         shows the version and all values, or those of some keys",
-            "       ./bourse config set KEY=VALUE ...     changes values together, or none if one is not valid",
-            "       ./bourse config unset KEY ...         returns to the defaults",
-            "       ./bourse config history [--count=20]  shows the newest changes with time and author",
-            "       ./bourse config watch                 shows each change when it is made, until Ctrl-C",
-            "       ./bourse config export [FILE]         writes all values as a properties file",
-            "       ./bourse config import FILE           replaces all values by those of a properties file",
-            "",
-            "  --expect=VERSION       changes nothing if the configuration has another version",
-            "  --redis.folder=FOLDER  folder of the server that './bourse run' starts, default: data/redis",
-            "",
-            "BOURSE_REDIS_URL names another server. docs/operate/configuration.md has examples.");
+/** {@code bourse config}: shows and changes the configuration in Redis. The exit code is 1 if nothing was done. */
+@Command(
+        name = "config",
+        exitCodeOnInvalidInput = 1,
+        modelTransformer = CommandSettings.class,
+        description = {
+            "Shows and changes the configuration of all processes while they run.",
+            "It uses the Redis server of './bourse run' in data/redis. After the command, --redis.folder=FOLDER names"
+                    + " another folder. BOURSE_REDIS_URL names another server."
+        })
+public final class ConfigCommand implements Runnable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final long WATCH_MILLIS = 500;
+    private static final int MAX_CHANGES = 10_000;
 
-    private ConfigCommand() {}
+    private final Map<String, String> environment;
 
-    /** Runs the command. */
-    public static void main(String[] arguments) {
-        System.exit(run(Arrays.asList(arguments), System.getenv(), System.out, System.err));
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    /** The option of the commands that change values. */
+    static final class Expected {
+        @Option(
+                names = "--expect",
+                paramLabel = "VERSION",
+                description = "Changes nothing if the configuration has another version.")
+        private @Nullable Long version;
     }
 
-    static int run(List<String> arguments, Map<String, String> environment, PrintStream out, PrintStream err) {
-        if (arguments.isEmpty() || arguments.contains("--help") || arguments.contains("-h")) {
-            USAGE.forEach(arguments.isEmpty() ? err::println : out::println);
-            return arguments.isEmpty() ? 1 : 0;
+    ConfigCommand() {
+        this(System.getenv());
+    }
+
+    ConfigCommand(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    @Override
+    public void run() {
+        throw CommandLines.missingSubcommand(spec());
+    }
+
+    @Command(name = "get", description = "Shows the version and all values, or those of some keys.")
+    void get(
+            @Parameters(paramLabel = "KEY", arity = "0..*", description = "A setting (default: all that are set).")
+                    @Nullable
+                    List<String> keys) {
+        Configuration current = call(ConfigurationService::read);
+        if (keys == null) {
+            print("version " + current.version());
+            current.values().forEach((key, value) -> print(key + " = " + value));
+            return;
         }
-        ConfigOptions options = ConfigOptions.from(arguments, environment);
-        if (!options.faults().isEmpty()) {
-            options.faults().forEach(fault -> err.println("bourse: " + fault));
-            return 1;
+        List<String> faults = new ArrayList<>();
+        for (String key : keys) {
+            if (current.values().containsKey(key)) {
+                print(key + " = " + current.values().get(key));
+            } else if (Setting.keys().contains(key)) {
+                print(key + " is not set, so each process uses its default");
+            } else {
+                faults.add(key + " is not known, docs/reference/settings.md lists the settings");
+            }
         }
+        StartFailure.unlessEmpty(faults);
+    }
+
+    @Command(name = "set", description = "Changes values together, or none if one is not valid.")
+    void set(
+            @Parameters(paramLabel = "KEY=VALUE", arity = "1..*", description = "Such as participants.rate=200.")
+                    List<String> pairs,
+            @Mixin Expected expected) {
+        Map<String, Optional<String>> changes = new TreeMap<>();
+        for (String pair : pairs) {
+            int equals = pair.indexOf('=');
+            if (equals < 1) {
+                throw new StartFailure("'" + pair + "' is not KEY=VALUE, such as participants.rate=200");
+            }
+            String key = pair.substring(0, equals);
+            if (changes.put(key, Optional.of(pair.substring(equals + 1).strip())) != null) {
+                throw new StartFailure(key + " is given twice, give it once");
+            }
+        }
+        conclude(call(configuration -> change(configuration, changes, expected)));
+    }
+
+    @Command(name = "unset", description = "Returns to the defaults of some keys.")
+    void unset(
+            @Parameters(paramLabel = "KEY", arity = "1..*", description = "Such as participants.rate.")
+                    List<String> keys,
+            @Mixin Expected expected) {
+        Map<String, Optional<String>> changes = new TreeMap<>();
+        keys.forEach(key -> changes.put(key, Optional.empty()));
+        conclude(call(configuration -> change(configuration, changes, expected)));
+    }
+
+    @Command(name = "history", description = "Shows the newest changes with their time and author.")
+    void history(
+            @Option(names = "--count", paramLabel = "N", defaultValue = "20", description = "Changes (default: 20).")
+                    int count) {
+        if (count < 1 || count > MAX_CHANGES) {
+            throw new StartFailure("--count: " + count + " is not allowed, allowed is 1 to " + MAX_CHANGES);
+        }
+        call(configuration -> configuration.history(0, count)).forEach(this::show);
+    }
+
+    @Command(name = "watch", description = "Shows each change when it is made, until Ctrl-C.")
+    void watch() {
+        call((vertx, configuration) ->
+                configuration.read().compose(current -> watch(vertx, configuration, current.version())));
+    }
+
+    private Future<Void> watch(Vertx vertx, ConfigurationService configuration, long version) {
+        return configuration
+                .history(version, Integer.MAX_VALUE)
+                .recover(away -> Future.succeededFuture(List.of()))
+                .compose(changes -> {
+                    changes.forEach(this::show);
+                    long next = changes.isEmpty() ? version : changes.getLast().version();
+                    return vertx.timer(WATCH_MILLIS).compose(later -> watch(vertx, configuration, next));
+                });
+    }
+
+    @Command(name = "export", description = "Writes all values as a properties file, or prints them.")
+    void export(
+            @Parameters(paramLabel = "FILE", arity = "0..1", description = "The file to write.") @Nullable Path file)
+            throws IOException {
+        Configuration current = call(ConfigurationService::read);
+        List<String> lines = new ArrayList<>(List.of("# Version " + current.version()
+                + " of the configuration. './bourse config import FILE' restores it."));
+        for (Map.Entry<String, String> value : current.values().entrySet()) {
+            Properties one = new Properties();
+            one.setProperty(value.getKey(), value.getValue());
+            StringWriter text = new StringWriter();
+            one.store(text, null);
+            // The first line is a comment with the time, which would differ in each export.
+            text.toString().lines().skip(1).forEach(lines::add);
+        }
+        if (file == null) {
+            lines.forEach(this::print);
+        } else {
+            Files.write(file, lines);
+            print("version " + current.version() + " is in " + file);
+        }
+    }
+
+    @Command(name = "import", description = "Replaces all values by those of a properties file.")
+    void replace(
+            @Parameters(paramLabel = "FILE", description = "A file as export writes it.") Path file,
+            @Mixin Expected expected) {
+        Properties properties = new Properties();
+        try (Reader reader = Files.newBufferedReader(file)) {
+            properties.load(reader);
+        } catch (IOException | IllegalArgumentException unreadable) {
+            throw new StartFailure(file + " is no properties file in UTF-8 that can be read", unreadable);
+        }
+        conclude(call(configuration -> configuration.read().compose(current -> {
+            Map<String, Optional<String>> changes = new TreeMap<>();
+            current.values().keySet().forEach(key -> changes.put(key, Optional.empty()));
+            properties.forEach((key, value) -> changes.put((String) key, Optional.of(((String) value).strip())));
+            return change(configuration, changes, expected);
+        })));
+    }
+
+    private static Future<ChangeResult> change(
+            ConfigurationService configuration, Map<String, Optional<String>> changes, Expected expected) {
+        return configuration.change(
+                changes,
+                System.getProperty("user.name", "unknown"),
+                expected.version == null ? OptionalLong.empty() : OptionalLong.of(expected.version));
+    }
+
+    private void conclude(ChangeResult result) {
+        switch (result) {
+            case ChangeResult.Changed changed -> {
+                print("the configuration has version " + changed.version());
+                changed.notes().forEach(this::print);
+            }
+            case ChangeResult.Refused refused -> StartFailure.unlessEmpty(refused.faults());
+            case ChangeResult.Conflict conflict -> throw new StartFailure(conflict.message());
+        }
+    }
+
+    private void show(ConfigurationChange change) {
+        print("version " + change.version() + "  " + change.time() + "  " + change.author());
+        change.values()
+                .forEach(value -> print("  " + value.key() + ": "
+                        + value.before().orElse("(default)") + " -> "
+                        + value.after().orElse("(default)")));
+    }
+
+    private <T> T call(Function<ConfigurationService, Future<T>> action) {
+        return call((vertx, configuration) -> action.apply(configuration));
+    }
+
+    /** Connects to Redis and waits for an action. If no server runs, one runs for this action only. */
+    private <T> T call(BiFunction<Vertx, ConfigurationService, Future<T>> action) {
+        Settings settings = CommandSettings.of(spec(), environment);
+        Optional<RedisAddress> named = RedisAddress.from(settings);
+        Path folder = settings.path("redis.folder", Path.of("data", "redis"));
+        CommandSettings.requireValid(settings);
         Logging.muteConnections();
-        Optional<EmbeddedRedis> own = Optional.empty();
+        Optional<RedisAddress> running =
+                named.or(() -> EmbeddedRedis.running(folder).map(RedisAddress::parse));
+        Optional<EmbeddedRedis> own = running.isPresent()
+                ? Optional.empty()
+                : Optional.of(EmbeddedRedis.at(folder, FreePorts.tcp()).start());
         Vertx vertx = Vertx.vertx();
         try {
-            Optional<RedisAddress> address = options.redis()
-                    .or(() -> EmbeddedRedis.running(options.folder()).map(RedisAddress::parse));
-            if (address.isEmpty()) {
-                // Nothing runs. The server has to run for this command only.
-                EmbeddedRedis started =
-                        EmbeddedRedis.at(options.folder(), FreePorts.tcp()).start();
-                own = Optional.of(started);
-                address = Optional.of(RedisAddress.parse(started.url()));
-            }
-            return new ConfigActions(vertx, address.orElseThrow(), out, err)
-                    .run(options)
+            RedisAddress address =
+                    running.orElseGet(() -> RedisAddress.parse(own.orElseThrow().url()));
+            RedisLink redis = RedisLink.open(vertx, address, TIMEOUT, connection -> Future.succeededFuture());
+            ConfigurationService configuration =
+                    new ConfigurationService(vertx, redis, Clock.SYSTEM, Optional.of(ConfigCommand::review));
+            return redis.connected(TIMEOUT)
+                    .compose(ready -> action.apply(vertx, configuration))
+                    .toCompletionStage()
+                    .toCompletableFuture()
                     .join();
-        } catch (StartFailure failure) {
-            err.println("bourse: " + failure.getMessage());
-            return 1;
-        } catch (CompletionException failure) {
-            Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-            err.println("bourse: " + cause.getMessage());
-            return 1;
         } finally {
             own.ifPresent(EmbeddedRedis::close);
             vertx.close();
         }
+    }
+
+    /** Checks a change with the groups in this program, so that no process has to run. */
+    private static SettingsReview review(Map<String, String> before, Map<String, String> after, Set<String> changed) {
+        LiveSettings live =
+                Settings.of(SettingSources.read(List.of(), Map.of())).live();
+        live.apply(before);
+        return live.review(after, changed, settings -> {
+            for (GroupName group : EnumSet.complementOf(EnumSet.of(GroupName.TRADING))) {
+                Application.check(settings, group.create());
+            }
+            Application.check(settings, new ParticipantsGroup(new GatewayGroup()));
+            TradingGroup.isEnabled(settings);
+        });
+    }
+
+    private void print(String line) {
+        spec().commandLine().getOut().println(line);
+    }
+
+    private CommandSpec spec() {
+        return Objects.requireNonNull(spec);
     }
 }

@@ -1,79 +1,140 @@
 package dev.bourse.cli.report;
 
-import dev.bourse.platform.file.FileFailures;
 import java.io.IOException;
-import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/** {@code ./bourse report}: prints a report of the exchange. */
-public final class ReportCommand {
-    private static final List<String> NAMES =
-            List.of("trades", "orders", "tax", "settlement", "customers", "execution", "compliance", "reconciliation");
-
-    private static final List<String> USAGE = List.of(
-            "usage: ./bourse report NAME [--format=json] [--KEY=VALUE ...]",
+/** {@code bourse report}: prints a report of the exchange. The exit code is 1 if there is none. */
+@Command(
+        name = "report",
+        exitCodeOnInvalidInput = 1,
+        description = "Prints a report of the exchange.",
+        footer = {
             "",
-            "  trades          executions, newest first: --account, --symbol, --startTime, --endTime, --limit,"
-                    + " --before",
-            "  orders          orders, newest first: the same options as trades",
-            "  tax             realised gains: --account, --symbol, --startTime, --endTime",
-            "  settlement      net amounts of a trading day: --date=2026-03-02, --account",
-            "  customers       turnover and fees by customer and firm: --account, --symbol, --startTime, --endTime",
-            "  execution       prices compared with the market: the same options as trades",
-            "  compliance      trading that an auditor should look at: --check, --startTime, --endTime, --limit",
-            "  reconciliation  differences between exchange, ledger and reports: --all=true",
+            "  trades          executions, newest first",
+            "  orders          orders, newest first",
+            "  tax             realised gains",
+            "  settlement      net amounts of a trading day",
+            "  customers       turnover and fees by customer and firm",
+            "  execution       prices compared with the market",
+            "  compliance      trading that an auditor should look at",
+            "  reconciliation  differences between exchange, ledger and reports",
             "",
-            "  --url=URL       address of the API, default: http://localhost:8080",
-            "  --user=NAME     user to log in, default: operator",
-            "",
-            "The password is BOURSE_PASSWORD, or the one of the first operator in .bourse/gateway, or is asked for.",
-            "If BOURSE_TOKEN has an access token, no login is needed. docs/guides/reports.md explains the reports.");
+            "The password is BOURSE_PASSWORD, or that of the first operator in .bourse/gateway, or is asked for. If"
+                    + " BOURSE_TOKEN has an access token, no login is needed."
+        })
+public final class ReportCommand implements Callable<Integer> {
+    private final Map<String, String> environment;
 
-    private ReportCommand() {}
+    private enum Report {
+        TRADES,
+        ORDERS,
+        TAX,
+        SETTLEMENT,
+        CUSTOMERS,
+        EXECUTION,
+        COMPLIANCE,
+        RECONCILIATION;
 
-    /** Prints a report. The exit code is 1 if there is none. */
-    public static void main(String[] arguments) {
-        System.exit(run(Arrays.asList(arguments), System.getenv(), System.out, System.err));
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
-    static int run(List<String> arguments, Map<String, String> environment, PrintStream out, PrintStream err) {
-        String name = arguments.isEmpty() ? "" : arguments.getFirst();
-        if (name.equals("--help") || name.equals("-h")) {
-            USAGE.forEach(out::println);
-            return 0;
-        }
-        Map<String, String> options =
-                new LinkedHashMap<>(Map.of("format", "csv", "url", "http://localhost:8080", "user", "operator"));
-        for (String argument : arguments.subList(Math.min(1, arguments.size()), arguments.size())) {
-            int equals = argument.indexOf('=');
-            if (!argument.startsWith("--") || equals < 3) {
-                err.println("bourse: '" + argument + "' is no option, options are --KEY=VALUE");
-                return 1;
+    /** The parameters of the REST API, under its names. The server refuses those that a report does not have. */
+    static final class Query {
+        @Option(names = "--account", paramLabel = "ID", description = "Only this account.")
+        @Nullable
+        String account;
+
+        @Option(names = "--symbol", paramLabel = "SYMBOL", description = "Only this instrument.")
+        @Nullable
+        String symbol;
+
+        @Option(names = "--startTime", paramLabel = "TIME", description = "Only from this time on.")
+        @Nullable
+        String startTime;
+
+        @Option(names = "--endTime", paramLabel = "TIME", description = "Only up to this time.")
+        @Nullable
+        String endTime;
+
+        @Option(names = "--limit", paramLabel = "N", description = "At most this number of rows.")
+        @Nullable
+        String limit;
+
+        @Option(names = "--after", paramLabel = "NEXT", description = "The page after the one that ended with NEXT.")
+        @Nullable
+        String after;
+
+        @Option(names = "--date", paramLabel = "YYYY-MM-DD", description = "The trading day of settlement.")
+        @Nullable
+        String date;
+
+        @Option(names = "--check", paramLabel = "CHECK", description = "Only this check of compliance.")
+        @Nullable
+        String check;
+
+        @Option(names = "--all", description = "Lets reconciliation list equal balances, too.")
+        @Nullable
+        Boolean all;
+
+        @Option(names = "--format", paramLabel = "csv|json", description = "The format (default: csv).")
+        String format = "csv";
+    }
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Parameters(paramLabel = "NAME", description = "One of the reports below.")
+    private Report report = Report.TRADES;
+
+    @Mixin(name = "query")
+    final Query query = new Query();
+
+    @Option(names = "--url", paramLabel = "URL", description = "Address of the API (default: ${DEFAULT-VALUE}).")
+    private String url = "http://localhost:8080";
+
+    @Option(names = "--user", paramLabel = "NAME", description = "The user to log in (default: ${DEFAULT-VALUE}).")
+    private String user = "operator";
+
+    ReportCommand() {
+        this(System.getenv());
+    }
+
+    ReportCommand(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        CommandSpec command = Objects.requireNonNull(spec);
+        Map<String, String> parameters = new LinkedHashMap<>();
+        for (OptionSpec option :
+                Objects.requireNonNull(command.mixins().get("query")).options()) {
+            Object value = option.getValue();
+            if (value != null) {
+                parameters.put(option.longestName().substring("--".length()), value.toString());
             }
-            options.put(argument.substring(2, equals), argument.substring(equals + 1));
         }
-        if (!NAMES.contains(name)) {
-            err.println("bourse: '" + name + "' is not a report, there are: " + String.join(", ", NAMES));
-            return 1;
-        }
-        try {
-            Login login = new Login(taken(options, "user"), environment, Path.of(".bourse", "gateway"));
-            out.print(new ReportClient(taken(options, "url")).report(name, options, login));
-            out.flush();
-            return 0;
-        } catch (IOException | IllegalArgumentException failed) {
-            err.println("bourse: " + FileFailures.message(failed));
-            return 1;
-        }
-    }
-
-    /** Removes an option of this command. The others are parameters of the report. */
-    private static String taken(Map<String, String> options, String name) {
-        return Objects.requireNonNull(options.remove(name));
+        Login login = new Login(user, environment, Path.of(".bourse", "gateway"));
+        PrintWriter out = command.commandLine().getOut();
+        out.print(new ReportClient(url).report(report.toString(), parameters, login));
+        out.flush();
+        return 0;
     }
 }

@@ -1,111 +1,252 @@
 package dev.bourse.cli.restore;
 
 import dev.bourse.classification.ClassificationGroup;
+import dev.bourse.cli.cluster.RunsGroups;
 import dev.bourse.data.DataGroup;
 import dev.bourse.data.feed.ExchangeFeed;
-import dev.bourse.exchange.ExchangeTool;
+import dev.bourse.exchange.archive.ArchivedExchange;
+import dev.bourse.exchange.archive.RestoredNode;
 import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.config.Settings;
-import dev.bourse.platform.file.FileFailures;
+import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.state.StateGroup;
+import dev.bourse.web.proxy.Upstream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.Comparator;
+import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Unmatched;
 
 /**
- * {@code ./bourse restore}: shows the exchange as it was at a moment of its archive, or creates a node's directory from
+ * {@code bourse restore}: shows the exchange as it was at a moment of its archive, or creates a node's directory from
  * the archive.
  */
-public final class RestoreCommand {
-    private static final List<String> USAGE = List.of(
-            "usage: ./bourse restore --at=TIME [--archive=FOLDER] [--history=1h] [--to=FOLDER] [--KEY=VALUE ...]",
-            "       ./bourse restore ARCHIVE DIRECTORY",
-            "",
-            "The first form shows the exchange as it was at a moment, in a separate process that only reads:",
-            "  --at=TIME         time with its zone, such as 2026-12-22T14:30:05.123456Z, or microseconds since 1970",
-            "  --sequence=N      in place of --at: after the change with this sequence, as trades and books have it",
-            "  --order=ID        in place of --at: directly before the first trade of this order",
-            "  --follow          in place of --at: the present, as far as the node has archived it",
-            "  --archive=FOLDER  archive of a node's journal, default: exchange.archive",
-            "  --history=1h      trades, candles and analysis begin this long before the moment",
-            "  --to=FOLDER       new folder for candles and logs, default: a temporary one",
-            "  --web.port=8180   port of the page, and other settings of 'run'",
-            "",
-            "The second form creates the directory of a node from its archive, to start the node again.");
+@Command(
+        name = "restore",
+        exitCodeOnInvalidInput = 1,
+        customSynopsis = {
+            "bourse restore --at=TIME [--archive=FOLDER] [OPTIONS] [--KEY=VALUE...]",
+            "       bourse restore ARCHIVE DIRECTORY"
+        },
+        description = {
+            "Shows the exchange at a moment of its archive, or restores a node from it.",
+            "The first form runs a separate process that only reads. Its page is at port 8180, and it takes"
+                    + " --web.port and other settings of 'run'. The second form creates the directory of a node from"
+                    + " its archive, so that the node can start again."
+        })
+public final class RestoreCommand implements Callable<Integer>, RunsGroups {
+    /** With other values, the process could reach a running Bourse, or others could take its data for the present. */
+    private static final Map<String, String> ISOLATION = isolation();
 
-    private RestoreCommand() {}
+    private static final Duration MAX_HISTORY = Duration.ofDays(3_650);
 
-    /** Runs until the process is stopped, or exits with 1 if the input is invalid. */
-    public static void main(String[] arguments) {
-        if (arguments.length > 0 && !arguments[0].startsWith("-")) {
-            System.exit(ExchangeTool.commandLine()
-                    .execute(Stream.concat(Stream.of("restore"), Arrays.stream(arguments))
-                            .toArray(String[]::new)));
-        }
-        int code = run(Arrays.asList(arguments), System.getenv(), System.out, System.err);
-        if (code >= 0) {
-            System.exit(code);
-        }
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            description = "A time with its zone, such as 2026-12-22T14:30:05.123456Z, or microseconds since 1970.")
+    private @Nullable String at;
+
+    @Option(
+            names = "--sequence",
+            paramLabel = "N",
+            description = "In place of --at: after the change with this sequence, as trades and books have it.")
+    private @Nullable Long sequence;
+
+    @Option(
+            names = "--order",
+            paramLabel = "ID",
+            description = "In place of --at: directly before the first trade of this order.")
+    private @Nullable Long order;
+
+    @Option(names = "--follow", description = "In place of --at: the present, as far as the node has archived it.")
+    private boolean follow;
+
+    @Option(
+            names = "--archive",
+            paramLabel = "FOLDER",
+            description = "The archive of a node's journal (default: exchange.archive).")
+    private @Nullable Path archive;
+
+    @Option(
+            names = "--history",
+            paramLabel = "TIME",
+            description = "Trades, candles and analysis begin this long before the moment (default: 1h).")
+    private String history = "1h";
+
+    @Option(
+            names = "--to",
+            paramLabel = "FOLDER",
+            description = "A new folder for candles and logs (default: a temporary one).")
+    private @Nullable Path to;
+
+    /** Settings, or the two words of the second form. Positional parameters would take the 1 of {@code --key 1}. */
+    @Unmatched
+    private List<String> words = new ArrayList<>();
+
+    /** Reads the exchange from its archive. */
+    @FunctionalInterface
+    interface Moment {
+        Restored restore() throws IOException;
     }
 
-    private static int run(List<String> arguments, Map<String, String> environment, PrintStream out, PrintStream err) {
-        if (arguments.isEmpty() || arguments.contains("--help") || arguments.contains("-h")) {
-            USAGE.forEach(out::println);
-            return 0;
+    @Override
+    public Integer call() throws IOException {
+        CommandLine line = Objects.requireNonNull(spec).commandLine();
+        if (!words.isEmpty() && !words.getFirst().startsWith("-")) {
+            return restoreNode(line);
         }
-        SettingSources sources = SettingSources.read(arguments, environment);
-        RestoreOptions options = RestoreOptions.from(
-                sources.arguments(),
-                Settings.of(sources).text("exchange.archive", ""),
-                Instant.ofEpochMilli(Clock.SYSTEM.millis()));
-        if (!options.faults().isEmpty()) {
-            options.faults().forEach(fault -> err.println("bourse: " + fault));
-            return 1;
-        }
-        try {
-            out.println("Reading " + options.archive() + " ...");
-            Restored restored = options.moment().restore(options.archive(), options.history());
-            Path folder = options.folder().isPresent()
-                    ? PrivateFiles.folder(options.folder().get())
-                    : Files.createTempDirectory("bourse-restored-");
-            RestoredGroup services = new RestoredGroup(restored, () -> {
-                if (options.folder().isEmpty()) {
-                    delete(folder);
-                }
-            });
-            Application.main(
-                    options.arguments(folder).toArray(String[]::new),
-                    new DataGroup(settings -> Optional.of(new ExchangeFeed(reading -> restored.exchange()))),
-                    new StateGroup(),
-                    new ClassificationGroup(),
-                    services.page(),
-                    services);
-            return -1;
-        } catch (IOException unusable) {
-            err.println("bourse: " + FileFailures.message(unusable));
-            return 1;
-        }
-    }
-
-    private static void delete(Path folder) {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
+        SettingSources sources = SettingSources.read(words, System.getenv());
+        Moment moment = moment(sources, Instant.ofEpochMilli(Clock.SYSTEM.millis()));
+        line.getOut().println("Reading " + archive + " ...");
+        Restored restored = moment.restore();
+        Path folder = to == null ? Files.createTempDirectory("bourse-restored-") : PrivateFiles.folder(to);
+        RestoredGroup services = new RestoredGroup(restored, () -> {
+            if (to == null) {
+                IoUtil.delete(folder.toFile(), false);
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot delete " + folder, failed);
+        });
+        return Application.start(
+                settings(sources, folder),
+                new DataGroup(settings -> Optional.of(new ExchangeFeed(reading -> restored.exchange()))),
+                new StateGroup(),
+                new ClassificationGroup(),
+                services.page(),
+                services);
+    }
+
+    private int restoreNode(CommandLine line) throws IOException {
+        if (words.size() != 2 || !line.getParseResult().matchedOptions().isEmpty()) {
+            throw new StartFailure("to restore a node, give its archive and a new directory, and no option");
         }
+        int files = RestoredNode.restore(Path.of(words.getFirst()), Path.of(words.getLast()));
+        line.getOut().println(files + " files restored, start the node with --exchange.directory=" + words.getLast());
+        return 0;
+    }
+
+    /**
+     * The moment that the options name.
+     *
+     * @throws StartFailure with all faults of the options
+     */
+    Moment moment(SettingSources sources, Instant now) {
+        Settings own = Settings.of(Map.of("history", history));
+        Duration before = own.duration("history", Duration.ofHours(1), Duration.ZERO, MAX_HISTORY);
+        Instant time = at == null ? now : time(own, at, now);
+        Path folder = archive(own, Settings.of(sources).text("exchange.archive", ""));
+        if (Stream.of(at, sequence, order).filter(Objects::nonNull).count() + (follow ? 1 : 0) != 1) {
+            own.fault("at", "is needed, or one of --sequence, --order and --follow in its place");
+        }
+        long number = Objects.requireNonNullElse(sequence, Objects.requireNonNullElse(order, 1L));
+        if (number < 1) {
+            own.fault(sequence == null ? "order" : "sequence", number + " is not allowed, allowed is 1 or more");
+        }
+        if (to != null && Files.exists(to)) {
+            own.fault("to", "'" + to + "' exists already, name a new folder");
+        }
+        ISOLATION.keySet().stream()
+                .filter(sources.arguments()::containsKey)
+                .forEach(key -> own.fault(key, "is not allowed, because a restored exchange has no connections"));
+        StartFailure.unlessEmpty(own.faults());
+        if (follow) {
+            return () -> Restored.present(folder, before, now);
+        }
+        if (order != null) {
+            return () -> Restored.past(ArchivedExchange.beforeTradeOf(folder, number, before));
+        }
+        return () -> Restored.past(
+                sequence == null
+                        ? ArchivedExchange.at(folder, time, before)
+                        : ArchivedExchange.atOutput(folder, number, before));
+    }
+
+    private static Instant time(Settings own, String text, Instant now) {
+        try {
+            Instant time = text.matches("\\d{1,18}")
+                    ? Instant.EPOCH.plus(Long.parseLong(text), ChronoUnit.MICROS)
+                    : OffsetDateTime.parse(text).toInstant();
+            if (time.isAfter(now)) {
+                own.fault("at", "'" + text + "' is in the future, it is now " + now.truncatedTo(ChronoUnit.SECONDS));
+            }
+            return time;
+        } catch (DateTimeException invalid) {
+            own.fault(
+                    "at",
+                    "'" + text + "' is not allowed, allowed is a time with its zone, such as"
+                            + " 2026-12-22T14:30:05.123456Z, or the microseconds since 1970 UTC");
+            return now;
+        }
+    }
+
+    private Path archive(Settings own, String configured) {
+        Path folder = Objects.requireNonNullElse(archive, Path.of(configured));
+        if (folder.toString().isEmpty()) {
+            own.fault("archive", "is not set, name the folder of a node's archive (exchange.archive)");
+        } else if (!Files.isDirectory(folder)) {
+            own.fault(
+                    "archive",
+                    "'" + folder + "' is not a folder, name the folder of a node's archive, or a copy of it");
+        }
+        archive = folder;
+        return folder;
+    }
+
+    private static Map<String, String> isolation() {
+        Map<String, String> values = new LinkedHashMap<>();
+        values.put("redis.url", "");
+        values.put("cluster.join", "false");
+        values.put("cluster.members", "");
+        values.put("sessions.gateway", "none");
+        values.put("data.feed", ExchangeFeed.NAME);
+        values.put("marketdata.multicast", "false");
+        for (Upstream upstream : Upstream.values()) {
+            values.put(upstream.setting(), "");
+        }
+        return values;
+    }
+
+    /** The arguments of the process. Its ports and files differ from those of a running Bourse. */
+    static List<String> settings(SettingSources given, Path folder) {
+        Map<String, String> all = new LinkedHashMap<>(ISOLATION);
+        for (String group : List.of("web", "management", "marketdata", "reporting")) {
+            all.put(group + ".host", "127.0.0.1");
+            all.put(group + ".port", group.equals("web") ? "8180" : "0");
+        }
+        all.put("cluster.partitions", "8");
+        all.put("marketdata.folder", folder.resolve("marketdata").toString());
+        all.put("marketdata.snapshot-interval", "0s");
+        all.put("reporting.snapshot-interval", "0s");
+        // The feed would otherwise skip old trades.
+        all.put("data.exchange.history", "3650d");
+        all.put("log.folder", "");
+        all.put("classification.log", "off");
+        all.put("classification.payload-folder", folder.resolve("engines").toString());
+        all.put("log.file", folder.resolve("bourse.log").toString());
+        all.putAll(given.arguments());
+        return SettingSources.asArguments(all);
     }
 }

@@ -1,91 +1,80 @@
 package dev.bourse.cli.status;
 
+import dev.bourse.platform.config.StartFailure;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintStream;
-import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
-/** {@code ./bourse status}: reads the state of a cluster from one process and prints it as tables. */
-public final class StatusCommand {
+/** {@code bourse status}: reads the state of a cluster from one process and prints it as tables. */
+@Command(
+        name = "status",
+        exitCodeOnInvalidInput = 1,
+        description = {
+            "Shows the members, partition owners, lag, replay logs and failovers of a cluster.",
+            "The exit code is 1 if no process responds."
+        })
+public final class StatusCommand implements Runnable {
     /** Default management ports of the first process of each group. */
     private static final List<Integer> DEFAULT_PORTS = List.of(9081, 9082, 9083, 9084, 9080, 9085, 9086, 9087);
 
     private static final int TIMEOUT_MILLIS = 10_000;
 
-    private static final List<String> USAGE = List.of(
-            "usage: ./bourse status [--port=PORT] [--host=HOST] [--partitions] [--json]",
-            "",
-            "  --port=PORT   management port of any process, default: the first that responds of " + DEFAULT_PORTS,
-            "  --host=HOST   address of the process, default: 127.0.0.1",
-            "  --partitions  also prints each partition",
-            "  --json        prints the response as JSON");
+    @Spec
+    private @Nullable CommandSpec spec;
 
-    private StatusCommand() {}
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "Management port of any process (default: the first that responds of 9080 to 9087).")
+    private List<Integer> ports = DEFAULT_PORTS;
 
-    /** Prints the status. The exit code is 1 if no process responds. */
-    public static void main(String[] arguments) {
-        System.exit(run(Arrays.asList(arguments), System.out, System.err));
+    @Option(names = "--host", paramLabel = "HOST", description = "Address of the process (default: ${DEFAULT-VALUE}).")
+    private String host = "127.0.0.1";
+
+    @Option(names = "--partitions", description = "Also prints each partition.")
+    private boolean partitions;
+
+    @Option(names = "--json", description = "Prints the response as JSON.")
+    private boolean json;
+
+    @Override
+    public void run() {
+        JsonObject cluster = ports.stream()
+                .flatMap(port -> clusterAt(host, port).stream())
+                .findFirst()
+                .orElseThrow(() -> new StartFailure("no process of Bourse responds at " + host + ", port "
+                        + ports.stream().map(String::valueOf).collect(Collectors.joining(", "))
+                        + ". Start one, or set its management port with --port=PORT"));
+        (json ? List.of(cluster.encodePrettily()) : StatusTables.of(cluster, partitions))
+                .forEach(Objects.requireNonNull(spec).commandLine().getOut()::println);
     }
 
-    static int run(List<String> arguments, PrintStream out, PrintStream err) {
-        List<Integer> ports = DEFAULT_PORTS;
-        String host = "127.0.0.1";
-        boolean partitions = false;
-        boolean json = false;
-        for (String argument : arguments) {
-            String value = argument.substring(argument.indexOf('=') + 1);
-            if (argument.matches("--port=\\d{1,5}")) {
-                ports = List.of(Integer.parseInt(value));
-            } else if (argument.startsWith("--host=") && !value.isBlank()) {
-                host = value;
-            } else if (argument.equals("--partitions")) {
-                partitions = true;
-            } else if (argument.equals("--json")) {
-                json = true;
-            } else {
-                boolean help = argument.equals("--help") || argument.equals("-h");
-                USAGE.forEach(help ? out::println : err::println);
-                return help ? 0 : 1;
+    /** The cluster as the process at a management port sees it. Empty if no process of Bourse responds there. */
+    public static Optional<JsonObject> clusterAt(String host, int port) {
+        try {
+            URLConnection connection = URI.create("http://" + host + ":" + port + "/v1/cluster")
+                    .toURL()
+                    .openConnection();
+            connection.setConnectTimeout(TIMEOUT_MILLIS);
+            connection.setReadTimeout(TIMEOUT_MILLIS);
+            try (InputStream in = connection.getInputStream()) {
+                return Optional.of(new JsonObject(new String(in.readAllBytes(), StandardCharsets.UTF_8)));
             }
+        } catch (DecodeException | IOException notBourse) {
+            return Optional.empty();
         }
-        Optional<JsonObject> answer = request(host, ports);
-        if (answer.isEmpty()) {
-            err.println("bourse: no process of Bourse responds at " + host + ", port "
-                    + String.join(", ", ports.stream().map(String::valueOf).toList())
-                    + ". Start one, or set its management port with --port=PORT");
-            return 1;
-        }
-        if (json) {
-            out.println(answer.get().encodePrettily());
-        } else {
-            StatusTables.of(answer.get(), partitions).forEach(out::println);
-        }
-        return 0;
-    }
-
-    private static Optional<JsonObject> request(String host, List<Integer> ports) {
-        for (int port : ports) {
-            try {
-                HttpURLConnection connection =
-                        (HttpURLConnection) URI.create("http://" + host + ":" + port + "/v1/cluster")
-                                .toURL()
-                                .openConnection();
-                connection.setConnectTimeout(TIMEOUT_MILLIS);
-                connection.setReadTimeout(TIMEOUT_MILLIS);
-                try (InputStream in = connection.getInputStream()) {
-                    return Optional.of(new JsonObject(new String(in.readAllBytes(), StandardCharsets.UTF_8)));
-                }
-            } catch (DecodeException | IOException notAvailable) {
-                // Another process may respond at the next port.
-            }
-        }
-        return Optional.empty();
     }
 }

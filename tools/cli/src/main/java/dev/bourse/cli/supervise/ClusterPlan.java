@@ -1,5 +1,6 @@
 package dev.bourse.cli.supervise;
 
+import dev.bourse.platform.config.SettingSources;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -96,8 +97,7 @@ record ClusterPlan(List<Member> members) {
                 own.put(key, individual(key, value, name, number));
             }
         });
-        own.put("node.name", name);
-        own.put("node.supervised", "true");
+
         own.put("cluster.minimum", String.valueOf(minimum));
         own.put("management.port", String.valueOf(management));
         if (group.equals(TradingLayout.EXCHANGE)) {
@@ -108,9 +108,7 @@ record ClusterPlan(List<Member> members) {
         if (web >= 0) {
             own.put("web.port", String.valueOf(web));
         }
-        List<String> arguments = new ArrayList<>();
-        own.forEach((key, value) -> arguments.add("--" + key + "=" + value));
-        return new Member(name, group, management, web, arguments);
+        return new Member(name, group, management, web, SettingSources.asArguments(own));
     }
 
     private static boolean reads(String group, String key) {

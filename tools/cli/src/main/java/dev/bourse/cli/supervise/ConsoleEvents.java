@@ -1,5 +1,6 @@
 package dev.bourse.cli.supervise;
 
+import dev.bourse.cli.cluster.GroupProcess;
 import dev.bourse.platform.time.Clock;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -28,13 +29,15 @@ final class ConsoleEvents {
                 + logs.toAbsolutePath().resolve("NAME.log"));
     }
 
-    void up(String name, long process, long millis, String management, String page) {
-        print(name + " is up after " + millis + " ms, process " + process + ", management at " + management
-                + (page.isEmpty() ? "" : ", page at " + page));
+    void up(GroupProcess process, long millis) {
+        print(process.name() + " is up after " + millis + " ms, process "
+                + process.process().pid() + ", management at "
+                + process.management().orElse("-")
+                + process.page().map(page -> ", page at " + page + "/").orElse(""));
     }
 
     void allUp(List<String> pages) {
-        print("all processes are up" + (pages.isEmpty() ? "" : ". Bourse is at " + String.join(" and ", pages))
+        print("all processes are up" + (pages.isEmpty() ? "" : ". Bourse is at " + String.join("/ and ", pages) + "/")
                 + ". './bourse status' shows the cluster");
     }
 

@@ -1,99 +1,265 @@
 package dev.bourse.cli.supervise;
 
+import dev.bourse.cli.cluster.GroupName;
+import dev.bourse.cli.cluster.GroupProcess;
+import dev.bourse.cli.cluster.LocalCluster;
+import dev.bourse.cli.cluster.RunsGroups;
+import dev.bourse.platform.config.SecretMask;
 import dev.bourse.platform.config.SettingSources;
+import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.servers.EmbeddedRedis;
-import java.io.PrintStream;
-import java.util.Arrays;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Unmatched;
 
-/**
- * {@code ./bourse start all}: runs a cluster of all groups on this machine. The exit code is 1 if the cluster cannot
- * start, and 2 if it was stopped because a process failed too often.
- */
-public final class SuperviseCommand {
+/** {@code bourse start all}: runs a cluster of processes on this machine. */
+@Command(
+        name = "all",
+        exitCodeOnInvalidInput = 1,
+        description = {
+            "Runs a cluster of the analysis, and restarts processes that die.",
+            "Other options are settings. Those of one group are passed to its processes only, all others to every"
+                    + " process. management.port and web.port are the ports of the first process, and the others get"
+                    + " higher ones. The default of cluster.minimum is the majority of the processes. It starts a"
+                    + " Redis server in redis.folder, unless redis.url names another. The exit code is 1 if the"
+                    + " cluster cannot start, and 2 if a process has failed too often."
+        })
+public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
+    private static final int MAX_PROCESSES = 32;
+
     /** Longer than the maximum time for all processes to end. */
     private static final long END_SECONDS = 20;
+
     /** The same interval as the probes in Kubernetes. */
     private static final long PROBE_MILLIS = 5_000;
 
-    private static final List<String> USAGE = List.of(
-            "usage: ./bourse start all [--groups=GROUP,...] [--GROUP=COUNT ...] [--logs=FOLDER] [--KEY=VALUE ...]",
-            "",
-            "  --groups=...   groups to start, default: data,state,classification,web,history",
-            "  --state=3      number of processes of a group, default: 2, and 1 of history",
-            "  --trading      adds an exchange of three nodes, its services, PostgreSQL and simulated traders",
-            "  --logs=FOLDER  folder of the processes' logs, default: logs/cluster",
-            "",
-            "Settings of one group are passed to its processes only, all others to every process.",
-            "management.port and web.port are the ports of the first process, the others get higher ones.",
-            "The default of cluster.minimum is the majority of the processes.",
-            "It starts a Redis server in redis.folder, unless redis.url names another.");
+    /** Settings of the supervisor, which are not passed to the processes. */
+    private static final Set<String> SUPERVISOR_KEYS =
+            Set.of("redis.url", "redis.folder", "database.url", "database.folder");
 
-    private SuperviseCommand() {}
+    /** Default addresses at which feeds listen. */
+    private static final Map<String, String> FEED_ADDRESSES = Map.of("tcp", "127.0.0.1:9401", "http", "127.0.0.1:9402");
 
-    /** Runs until the cluster has ended. */
-    public static void main(String[] arguments) {
-        int code = run(Arrays.asList(arguments), System.getenv(), System.out, System.err);
-        System.exit(code);
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Option(
+            names = "--groups",
+            split = ",",
+            paramLabel = "GROUP",
+            description = "The groups to start (default: data,state,classification,web,history).")
+    private List<String> chosen = ClusterPlan.GROUPS;
+
+    @Option(names = "--data", paramLabel = "N", description = "Processes of data (default: 2).")
+    private int data = 2;
+
+    @Option(names = "--state", paramLabel = "N", description = "Processes of state (default: 2).")
+    private int state = 2;
+
+    @Option(names = "--classification", paramLabel = "N", description = "Processes of classification (default: 2).")
+    private int classification = 2;
+
+    @Option(names = "--web", paramLabel = "N", description = "Processes of web (default: 2).")
+    private int web = 2;
+
+    @Option(names = "--history", paramLabel = "N", description = "Processes of history, 0 or 1 (default: 1).")
+    private int history = 1;
+
+    @Option(
+            names = "--trading",
+            description = "Adds an exchange of three nodes, its services, PostgreSQL and simulated traders.")
+    boolean trading;
+
+    @Option(names = "--logs", paramLabel = "FOLDER", description = "Folder of the logs (default: logs/cluster).")
+    private Path logs = Path.of("logs", "cluster");
+
+    @Unmatched
+    List<String> arguments = new ArrayList<>();
+
+    /** The processes get the flags of this JVM, and so the heap and the options that the user has chosen. */
+    final List<String> flags = new ArrayList<>();
+
+    /** {@code bourse start demo}. */
+    @Command(
+            name = "demo",
+            exitCodeOnInvalidInput = 1,
+            description = {
+                "Runs such a cluster with an exchange, whose processes you can kill on the page.",
+                "It is 'start all --trading --node.killable', and has the same options."
+            })
+    public static final class Demo extends SuperviseCommand {
+        private static final int ENOUGH_PROCESSORS = 8;
+
+        @Override
+        public Integer call() throws InterruptedException, ExecutionException {
+            trading = true;
+            arguments.add("--node.killable=true");
+            if (Runtime.getRuntime().availableProcessors() < ENOUGH_PROCESSORS) {
+                // On few processors, the second compilers of twelve JVMs would take most of the time for minutes.
+                flags.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+            }
+            return super.call();
+        }
     }
 
-    private static int run(List<String> arguments, Map<String, String> environment, PrintStream out, PrintStream err) {
-        if (arguments.contains("--help") || arguments.contains("-h")) {
-            USAGE.forEach(out::println);
-            return 0;
+    /** Runs until the cluster has ended. */
+    @Override
+    public Integer call() throws InterruptedException, ExecutionException {
+        CommandSpec command = Objects.requireNonNull(spec);
+        String second =
+                command.root().commandLine().getParseResult().originalArgs().get(1);
+        if (!second.equals(command.name())) {
+            throw new StartFailure(
+                    "'" + SecretMask.text(second) + "' is not allowed before " + command.name() + ", give it after it");
         }
-        SuperviseOptions options = SuperviseOptions.from(SettingSources.read(arguments, environment), environment);
-        if (!options.faults().isEmpty()) {
-            options.faults().forEach(fault -> err.println("bourse: " + fault));
-            return 1;
+        SettingSources sources = SettingSources.read(arguments, System.getenv());
+        Settings settings = Settings.of(sources);
+        SharedRedis sharedRedis = SharedRedis.from(settings);
+        Optional<SharedDatabase> database = trading ? Optional.of(SharedDatabase.from(settings)) : Optional.empty();
+        ClusterPlan plan = plan(sources, settings, System.getenv());
+        PortCheck.requireFree(
+                plan, settings.text("management.host", "127.0.0.1"), settings.text("web.host", "127.0.0.1"));
+
+        Optional<EmbeddedRedis> redis = sharedRedis.start();
+        Map<String, String> secrets = new HashMap<>();
+        redis.map(EmbeddedRedis::url).or(sharedRedis::url).ifPresent(url -> secrets.put(SharedRedis.VARIABLE, url));
+        database.ifPresent(shared -> secrets.put(SharedDatabase.VARIABLE, shared.start()));
+        flags.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        Supervisor supervisor = new Supervisor(
+                plan,
+                new LocalCluster(logs, secrets),
+                member -> GroupName.of(member.group()).command(flags, member.arguments()),
+                () -> new RestartPolicy(RestartPolicy.Limits.DEFAULT, new Random()),
+                new ConsoleEvents(System.out, Clock.SYSTEM, logs),
+                GroupProcess::isLive,
+                PROBE_MILLIS);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(supervisor, redis), "end"));
+        return supervisor.start().get();
+    }
+
+    /**
+     * The processes and their settings, which each group has checked.
+     *
+     * @throws StartFailure with all faults
+     */
+    ClusterPlan plan(SettingSources sources, Settings settings, Map<String, String> environment) {
+        ClusterPlan plan = ClusterPlan.of(
+                counts(settings),
+                forwarded(sources, settings),
+                settings.integer("management.port", -1, -1, 65_000),
+                settings.integer("web.port", -1, -1, 65_000),
+                settings.integer("cluster.minimum", -1, -1, 10_000));
+        // Keys that are unknown here may belong to a group, which checks them itself.
+        Set<String> faults = new LinkedHashSet<>(settings.faults());
+        faults.removeIf(fault -> fault.contains(" is not known"));
+        // The database starts after this check.
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.putIfAbsent(SharedDatabase.VARIABLE, "postgresql://user:password@localhost/bourse");
+        Set<String> checked = new HashSet<>();
+        for (ClusterPlan.Member member : plan.members()) {
+            if (checked.add(member.group())) {
+                faults.addAll(Application.faults(
+                        member.arguments(),
+                        variables,
+                        GroupName.of(member.group()).create()));
+            }
         }
-        try {
-            PortCheck.requireFree(options.plan(), options.managementHost(), options.webHost());
-            Optional<EmbeddedRedis> redis = options.redis().start();
-            Map<String, String> secrets = new HashMap<>();
-            redis.map(EmbeddedRedis::url)
-                    .or(options.redis()::url)
-                    .ifPresent(url -> secrets.put(SharedRedis.VARIABLE, url));
-            options.database().ifPresent(database -> secrets.put(SharedDatabase.VARIABLE, database.start()));
-            Supervisor supervisor = new Supervisor(
-                    options.plan(),
-                    new MemberProcesses(options.commands(), secrets, options.logs()),
-                    RestartPolicy.Limits.DEFAULT,
-                    new Random(),
-                    new ConsoleEvents(out, Clock.SYSTEM, options.logs()),
-                    new Liveness()::of,
-                    PROBE_MILLIS);
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> end(supervisor, redis), "end"));
-            return supervisor.start().get();
-        } catch (StartFailure invalid) {
-            err.println("bourse: " + invalid.getMessage());
-            return 1;
-        } catch (InterruptedException | ExecutionException failed) {
-            err.println("bourse: the supervisor failed: " + failed);
-            return 1;
+        StartFailure.unlessEmpty(List.copyOf(faults));
+        return plan;
+    }
+
+    private Map<String, Integer> counts(Settings settings) {
+        Map<String, Integer> counts = new TreeMap<>(Map.of(
+                "data",
+                data,
+                "state",
+                state,
+                "classification",
+                classification,
+                "web",
+                web,
+                ClusterPlan.HISTORY,
+                history));
+        counts.replaceAll((group, count) -> {
+            int max = group.equals(ClusterPlan.HISTORY) ? 1 : MAX_PROCESSES;
+            if (count < 0 || count > max) {
+                settings.fault("--" + group, count + " is not allowed, allowed are 0 to " + max + " processes");
+            }
+            return chosen.contains(group) ? Math.clamp(count, 0, max) : 0;
+        });
+        chosen.stream()
+                .filter(group -> !counts.containsKey(group))
+                .forEach(group -> settings.fault(
+                        "--groups",
+                        "'" + group + "' is not allowed, allowed are " + String.join(", ", ClusterPlan.GROUPS)));
+        if (counts.values().stream().allMatch(count -> count == 0)) {
+            settings.fault("--groups", "have no process, at least one is required");
         }
+        if (trading) {
+            counts.putAll(Map.of(
+                    TradingLayout.EXCHANGE, TradingLayout.NODES, TradingLayout.TRADING, 1, ClusterPlan.HISTORY, 0));
+        }
+        return counts;
+    }
+
+    private Map<String, String> forwarded(SettingSources sources, Settings settings) {
+        Map<String, String> forwarded = new LinkedHashMap<>();
+        sources.configFile().ifPresent(file -> forwarded.put("config", file));
+        forwarded.putAll(sources.arguments());
+        forwarded.keySet().removeAll(SUPERVISOR_KEYS);
+        for (String key : List.of("log.file", "data.rejects.file", "data.tcp.address", "data.http.address")) {
+            settings.text(key).ifPresent(value -> forwarded.put(key, value));
+        }
+        FEED_ADDRESSES.forEach((feed, address) -> {
+            if (settings.list("data.feed", List.of()).contains(feed)) {
+                forwarded.putIfAbsent("data." + feed + ".address", address);
+            }
+        });
+        if (trading) {
+            forwarded.putAll(TradingLayout.settings(settings));
+        } else {
+            forwarded.put("log.folder", settings.text("log.folder", "data/cluster"));
+            // The cluster has no exchange.
+            forwarded.putIfAbsent("history.exchange", "false");
+        }
+        forwarded.put(
+                "classification.log-file",
+                settings.text("classification.log-file")
+                        .orElse(logs.resolve("results.log").toString()));
+        return forwarded;
     }
 
     /** Redis ends last, since the processes use it until their end. */
     private static void end(Supervisor supervisor, Optional<EmbeddedRedis> redis) {
-        awaitEnd(supervisor);
-        redis.ifPresent(EmbeddedRedis::close);
-    }
-
-    private static void awaitEnd(Supervisor supervisor) {
         try {
             supervisor.end().get(END_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException | ExecutionException | TimeoutException timedOut) {
             supervisor.kill();
         }
+        redis.ifPresent(EmbeddedRedis::close);
     }
 }

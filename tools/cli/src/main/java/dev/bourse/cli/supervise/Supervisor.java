@@ -1,7 +1,9 @@
 package dev.bourse.cli.supervise;
 
-import java.io.IOException;
-import java.util.ArrayList;
+import dev.bourse.cli.cluster.GroupProcess;
+import dev.bourse.cli.cluster.LocalCluster;
+import dev.bourse.gateway.GatewayGroup;
+import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
@@ -11,7 +13,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.random.RandomGenerator;
+import java.util.function.Supplier;
 
 /**
  * Runs the processes of a plan. It starts the first process alone, so that the others can join it. It restarts
@@ -25,15 +27,17 @@ final class Supervisor {
     private static final long END_MILLIS = 12_000;
 
     /** Number of consecutive failed health checks after which a process is killed. */
-    static final int MAX_FAILED_CHECKS = 6;
+    private static final int MAX_FAILED_CHECKS = 6;
 
     private final ClusterPlan plan;
-    private final MemberProcesses processes;
+    private final LocalCluster cluster;
+    private final Function<ClusterPlan.Member, List<String>> commands;
     private final ConsoleEvents events;
-    private final Function<String, CompletableFuture<Boolean>> healthCheck;
+    private final Function<GroupProcess, CompletableFuture<Boolean>> healthCheck;
     private final long probeMillis;
-    private final List<SupervisedProcess> children = new ArrayList<>();
-    private final int startsAtOnce = Math.max(1, Runtime.getRuntime().availableProcessors());
+    private final List<Child> children;
+    private final int startsAtOnce = Runtime.getRuntime().availableProcessors();
+
     /** Output of the processes is ignored after the supervisor has ended. */
     private final ScheduledExecutorService loop = new ScheduledThreadPoolExecutor(
             1,
@@ -45,25 +49,57 @@ final class Supervisor {
     private boolean allUpReported;
     private int code;
 
+    /** In the order in which a process passes through them. */
+    private enum Phase {
+        NEW,
+        STARTING,
+        JOINED,
+        UP,
+        ENDED
+    }
+
+    /** A member of the plan, through all its restarts. */
+    private static final class Child {
+        final ClusterPlan.Member member;
+        final RestartPolicy policy;
+        Phase phase = Phase.NEW;
+        boolean everUp;
+        int failedChecks;
+
+        Child(ClusterPlan.Member member, RestartPolicy policy) {
+            this.member = member;
+            this.policy = policy;
+        }
+
+        boolean is(String group) {
+            return member.group().equals(group);
+        }
+    }
+
     /**
-     * @param healthCheck checks the health of a process by its management address
-     * @param probeMillis interval between two checks in milliseconds
+     * @param commands the command line of a member, with its settings
+     * @param policies makes the restart policy of a member
+     * @param probeMillis interval between two health checks in milliseconds
      */
     Supervisor(
             ClusterPlan plan,
-            MemberProcesses processes,
-            RestartPolicy.Limits limits,
-            RandomGenerator random,
+            LocalCluster cluster,
+            Function<ClusterPlan.Member, List<String>> commands,
+            Supplier<RestartPolicy> policies,
             ConsoleEvents events,
-            Function<String, CompletableFuture<Boolean>> healthCheck,
+            Function<GroupProcess, CompletableFuture<Boolean>> healthCheck,
             long probeMillis) {
         this.plan = plan;
-        this.processes = processes;
+        this.cluster = cluster;
+        this.commands = commands;
         this.events = events;
         this.healthCheck = healthCheck;
         this.probeMillis = probeMillis;
-        plan.members()
-                .forEach(member -> children.add(new SupervisedProcess(member, new RestartPolicy(limits, random))));
+        // The history starts first, because the logs do not keep ticks for it.
+        children = plan.members().stream()
+                .map(member -> new Child(member, policies.get()))
+                .sorted(Comparator.comparing(child -> !child.is(ClusterPlan.HISTORY)))
+                .toList();
     }
 
     /** Starts the processes. The future has the exit code when all processes have ended. */
@@ -84,109 +120,107 @@ final class Supervisor {
 
     /** Kills all running processes at once. */
     void kill() {
-        children.forEach(SupervisedProcess::kill);
+        cluster.close();
     }
 
     /** Starts further processes, at most one for each processor at the same time. */
     private void startMore() {
-        // The history starts first, because the logs do not keep ticks for it.
-        List<SupervisedProcess> ordered = children.stream()
-                .sorted(Comparator.comparing(child -> !child.member().group().equals(ClusterPlan.HISTORY)))
-                .toList();
-        for (SupervisedProcess child : ordered) {
-            long starting =
-                    children.stream().filter(SupervisedProcess::isStarting).count();
-            boolean alone = children.stream().noneMatch(SupervisedProcess::hasJoined);
-            if (stopping || starting >= (alone ? 1 : startsAtOnce)) {
+        for (Child child : children) {
+            boolean alone = in(Phase.JOINED, Phase.UP).isEmpty();
+            if (stopping || in(Phase.STARTING).size() >= (alone ? 1 : startsAtOnce)) {
                 return;
             }
-            if (child.isNew() && !waitsForExchange(child)) {
+            if (child.phase == Phase.NEW && !waitsForExchange(child)) {
                 start(child);
             }
         }
     }
 
     /** The simulated participants list their stocks at the start, so they need the exchange. */
-    private boolean waitsForExchange(SupervisedProcess child) {
-        return child.member().group().equals(TradingLayout.TRADING)
-                && children.stream()
-                        .anyMatch(other -> other.member().group().equals(TradingLayout.EXCHANGE) && !other.isUp());
+    private boolean waitsForExchange(Child child) {
+        return child.is(TradingLayout.TRADING)
+                && children.stream().anyMatch(other -> other.is(TradingLayout.EXCHANGE) && other.phase != Phase.UP);
     }
 
-    private void start(SupervisedProcess child) {
+    private void start(Child child) {
         if (stopping) {
             return;
         }
         try {
-            child.started(
-                    processes.start(
-                            child.member(),
-                            line -> loop.execute(() -> onLine(child, line)),
-                            dead -> loop.execute(() -> died(child, dead))),
-                    now());
-        } catch (IOException failure) {
-            events.cannotStart(child.member().name(), String.valueOf(failure.getMessage()));
+            long began = now();
+            GroupProcess process = cluster.start(child.member.name(), commands.apply(child.member), this::onLine);
+            child.phase = Phase.STARTING;
+            child.failedChecks = 0;
+            process.joined().thenRunAsync(() -> advance(child, Phase.JOINED), loop);
+            process.up().thenRunAsync(() -> up(child, process, began), loop);
+            process.ended().thenAcceptAsync(exitCode -> died(child, process, exitCode), loop);
+        } catch (UncheckedIOException failure) {
+            events.cannotStart(child.member.name(), String.valueOf(failure.getMessage()));
             stopAfterFailure();
         }
     }
 
-    private void onLine(SupervisedProcess child, String line) {
-        switch (child.onLine(line)) {
-            case JOINED -> startMore();
-            case UP -> {
-                startMore();
-                events.up(
-                        child.member().name(),
-                        child.pid(),
-                        now() - child.startedAt(),
-                        child.management(),
-                        child.page());
-                if (!allUpReported && children.stream().allMatch(SupervisedProcess::isUp)) {
-                    allUpReported = true;
-                    events.allUp(children.stream()
-                            .map(SupervisedProcess::page)
-                            .filter(page -> !page.isEmpty())
-                            .toList());
-                }
-            }
-            case SIGN_IN -> events.print(line);
-            case NOTHING -> {
-                // Other lines are only written to the log.
-            }
+    /** All other lines are only written to the log. */
+    private void onLine(String line) {
+        if (line.startsWith(GatewayGroup.SIGN_IN)) {
+            loop.execute(() -> events.print(line));
+        }
+    }
+
+    private void advance(Child child, Phase phase) {
+        if (phase.compareTo(child.phase) > 0) {
+            child.phase = phase;
+            startMore();
+        }
+    }
+
+    private void up(Child child, GroupProcess process, long began) {
+        child.everUp = true;
+        advance(child, Phase.UP);
+        events.up(process, now() - began);
+        if (!allUpReported && in(Phase.UP).size() == children.size()) {
+            allUpReported = true;
+            events.allUp(cluster.pages());
         }
     }
 
     private void probe() {
-        children.stream().filter(child -> !stopping && child.isUp()).forEach(child -> {
-            long pid = child.pid();
-            healthCheck.apply(child.management()).thenAccept(alive -> loop.execute(() -> probed(child, pid, alive)));
-        });
-    }
-
-    /** Handles the result of a health check. The process may have been restarted in the meantime. */
-    private void probed(SupervisedProcess child, long pid, boolean alive) {
-        if (!stopping && child.pid() == pid && child.isSilent(alive, MAX_FAILED_CHECKS)) {
-            events.silent(child.member().name());
-            child.kill();
+        for (Child child : stopping ? List.<Child>of() : in(Phase.UP)) {
+            GroupProcess process = cluster.get(child.member.name());
+            healthCheck.apply(process).thenAcceptAsync(live -> probed(child, process, live), loop);
         }
     }
 
-    private void died(SupervisedProcess child, Process dead) {
-        boolean neverUp = child.wasNeverUp();
-        child.ended();
+    /** Handles the result of a health check. The process may have ended in the meantime. */
+    private void probed(Child child, GroupProcess process, boolean live) {
+        if (stopping || !process.isAlive()) {
+            return;
+        }
+        child.failedChecks = live ? 0 : child.failedChecks + 1;
+        if (child.failedChecks == MAX_FAILED_CHECKS) {
+            events.silent(process.name());
+            process.kill();
+        }
+    }
+
+    private void died(Child child, GroupProcess process, int exitCode) {
+        child.phase = Phase.ENDED;
         if (stopping) {
             finishWhenAllEnded();
             return;
         }
-        OptionalLong pause = child.policy().died(now());
-        boolean refused = neverUp && dead.exitValue() == 1 && child.refusedToStart();
+        OptionalLong pause = child.policy.died(now());
+        String lastLine = process.lastLines().reversed().stream()
+                .filter(line -> !line.isBlank())
+                .findFirst()
+                .orElse("none");
+        boolean refused = !child.everUp && exitCode == 1 && lastLine.startsWith("bourse: ");
         if (refused || pause.isEmpty()) {
-            events.failed(
-                    child.member().name(), dead.exitValue(), child.policy().deaths(), child.lastLine());
+            events.failed(process.name(), exitCode, child.policy.deaths(), lastLine);
             stopAfterFailure();
             return;
         }
-        events.died(child.member().name(), dead.exitValue(), child.policy().deaths(), pause.getAsLong());
+        events.died(process.name(), exitCode, child.policy.deaths(), pause.getAsLong());
         loop.schedule(() -> start(child), pause.getAsLong(), TimeUnit.MILLISECONDS);
         startMore();
     }
@@ -202,27 +236,37 @@ final class Supervisor {
             return;
         }
         stopping = true;
-        events.stopping(
-                (int) children.stream().filter(SupervisedProcess::isRunning).count());
+        events.stopping(running().size());
         loop.schedule(this::killRemaining, END_MILLIS, TimeUnit.MILLISECONDS);
-        children.forEach(SupervisedProcess::requestEnd);
+        running().forEach(GroupProcess::requestEnd);
         finishWhenAllEnded();
     }
 
     private void killRemaining() {
-        children.stream().filter(SupervisedProcess::isRunning).forEach(child -> {
-            events.killed(child.member().name());
-            child.kill();
+        running().forEach(process -> {
+            events.killed(process.name());
+            process.kill();
         });
     }
 
     private void finishWhenAllEnded() {
-        if (children.stream().anyMatch(SupervisedProcess::isRunning) || finished.isDone()) {
-            return;
+        if (running().isEmpty() && !finished.isDone()) {
+            events.ended();
+            finished.complete(code);
+            loop.shutdown();
         }
-        events.ended();
-        finished.complete(code);
-        loop.shutdown();
+    }
+
+    private List<GroupProcess> running() {
+        return in(Phase.STARTING, Phase.JOINED, Phase.UP).stream()
+                .map(child -> cluster.get(child.member.name()))
+                .toList();
+    }
+
+    private List<Child> in(Phase... phases) {
+        return children.stream()
+                .filter(child -> List.of(phases).contains(child.phase))
+                .toList();
     }
 
     private static long now() {

@@ -2,6 +2,7 @@ package dev.bourse.cli.analyse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.platform.launch.CommandLines;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -24,7 +25,6 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** Compares the analysis of a real trading day with simple computations from the same file. */
 class AnalyseUsTradesTest {
@@ -76,7 +76,7 @@ class AnalyseUsTradesTest {
     @Test
     void theOutputIsTheSameForAnyNumberOfPartitions() throws IOException {
         for (String count : List.of("1", "3", "64")) {
-            analyse("partitions" + count, "--partitions", count, "--warm-up", "0");
+            analyse("partitions" + count, "--partitions", count);
         }
         for (String name : FILES) {
             Path one = directory.resolve("partitions1").resolve(name);
@@ -96,7 +96,7 @@ class AnalyseUsTradesTest {
         arguments.addAll(List.of(further));
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = new CommandLine(new AnalyseCommand())
+        int code = CommandLines.of(new AnalyseCommand())
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(arguments.toArray(String[]::new));

@@ -2,6 +2,7 @@ package dev.bourse.cli.analyse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.platform.launch.CommandLines;
 import dev.bourse.platform.process.DocumentExamples;
 import dev.bourse.tables.DuckDb;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** The examples of {@code docs/guides/files.md}, over results in all formats. */
 final class FilesDocumentTest {
@@ -34,7 +34,7 @@ final class FilesDocumentTest {
         }
         Path file = Files.writeString(folder.resolve("trades.csv"), trades);
         for (String format : List.of("csv", "parquet", "arrow")) {
-            assertThat(new CommandLine(new AnalyseCommand())
+            assertThat(CommandLines.of(new AnalyseCommand())
                             .setOut(new PrintWriter(new StringWriter()))
                             .execute(file.toString(), "--out", folder + "/result", "--format", format))
                     .isZero();

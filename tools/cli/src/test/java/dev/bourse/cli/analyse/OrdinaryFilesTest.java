@@ -2,6 +2,7 @@ package dev.bourse.cli.analyse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.platform.launch.CommandLines;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -17,7 +18,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import picocli.CommandLine;
 
 /** Each file in {@code files} has its right bars in {@code NAME.expected.csv}. Empty cells are not compared. */
 final class OrdinaryFilesTest {
@@ -37,7 +37,7 @@ final class OrdinaryFilesTest {
     void aFileGivesTheExpectedBarsWithoutOptions(Path file, @TempDir Path result) throws IOException {
         StringWriter out = new StringWriter();
 
-        int code = new CommandLine(new AnalyseCommand())
+        int code = CommandLines.of(new AnalyseCommand())
                 .setOut(new PrintWriter(out))
                 .execute(file.toString(), "--out", result.toString());
 

@@ -3,6 +3,7 @@ package dev.bourse.cli.backtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.cli.analyse.AnalyseCommand;
+import dev.bourse.platform.launch.CommandLines;
 import dev.bourse.platform.process.Program;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine;
 
 class BacktestCommandTest {
     private static final String SCRIPTS = "src/test/resources/backtest/";
@@ -209,7 +209,7 @@ class BacktestCommandTest {
     }
 
     private static int execute(Object command, String arguments, StringWriter text) {
-        return new CommandLine(command)
+        return CommandLines.of(command)
                 .setOut(new PrintWriter(text))
                 .setErr(new PrintWriter(text))
                 .execute(arguments.split(" "));

@@ -2,12 +2,12 @@ package dev.bourse.cli.configure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.platform.launch.CommandLines;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedRedis;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -90,25 +90,23 @@ class ConfigCommandTest {
     @Test
     void aWrongWordIsAnErrorInOneLine() {
         assertThat(config("put", "web.port=1")).isEqualTo(1);
-        assertThat(err)
-                .isEqualTo("bourse: 'put' is not allowed after config, allowed are get, set, unset, history, watch,"
-                        + " export and import\n");
+        assertThat(err).startsWith("bourse: 'put' is not a command, ").hasLineCount(1);
+
         assertThat(config("set", "web.port")).isEqualTo(1);
         assertThat(err).isEqualTo("bourse: 'web.port' is not KEY=VALUE, such as participants.rate=200\n");
     }
 
     private int config(String... words) {
-        ByteArrayOutputStream standard = new ByteArrayOutputStream();
-        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        StringWriter standard = new StringWriter();
+        StringWriter errors = new StringWriter();
         List<String> arguments = new ArrayList<>(List.of(words));
         arguments.add("--redis.folder=" + folder.resolve("redis"));
-        int code = ConfigCommand.run(
-                arguments,
-                environment,
-                new PrintStream(standard, true, StandardCharsets.UTF_8),
-                new PrintStream(errors, true, StandardCharsets.UTF_8));
-        out = standard.toString(StandardCharsets.UTF_8);
-        err = errors.toString(StandardCharsets.UTF_8);
+        int code = CommandLines.of(new ConfigCommand(environment))
+                .setOut(new PrintWriter(standard, true))
+                .setErr(new PrintWriter(errors, true))
+                .execute(arguments.toArray(String[]::new));
+        out = standard.toString();
+        err = errors.toString();
         return code;
     }
 }

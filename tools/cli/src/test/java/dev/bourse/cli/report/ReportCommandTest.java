@@ -3,9 +3,10 @@ package dev.bourse.cli.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import java.io.ByteArrayOutputStream;
+import dev.bourse.platform.launch.CommandLines;
 import java.io.IOException;
-import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +21,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("./bourse report")
 class ReportCommandTest {
     private final List<String> calls = new ArrayList<>();
-    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
     private HttpServer server;
 
     @BeforeEach
@@ -49,7 +50,10 @@ class ReportCommandTest {
     private int run(Map<String, String> environment, String... arguments) {
         List<String> all = new ArrayList<>(List.of(arguments));
         all.add("--url=http://127.0.0.1:" + server.getAddress().getPort());
-        return ReportCommand.run(all, environment, new PrintStream(out, true), new PrintStream(err, true));
+        return CommandLines.of(new ReportCommand(environment))
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(err, true))
+                .execute(all.toArray(String[]::new));
     }
 
     @Test
@@ -57,7 +61,7 @@ class ReportCommandTest {
     void printsReport() {
         assertThat(run(Map.of("BOURSE_PASSWORD", "secret"), "trades", "--symbol=A B"))
                 .isZero();
-        assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo("time,price\r\n");
+        assertThat(out.toString()).isEqualTo("time,price\r\n");
         assertThat(calls).hasSize(3);
         assertThat(calls.getFirst()).isEqualTo("POST /v1/session null");
         assertThat(calls.get(1))
@@ -72,7 +76,7 @@ class ReportCommandTest {
     void printsFault() {
         assertThat(run(Map.of("BOURSE_TOKEN", "mine"), "trades", "--symbol=NONE"))
                 .isEqualTo(1);
-        assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("bourse: There is no instrument 'NONE'\n");
+        assertThat(err.toString()).isEqualTo("bourse: There is no instrument 'NONE'\n");
         assertThat(calls).hasSize(1);
     }
 
@@ -81,10 +85,10 @@ class ReportCommandTest {
     void badArguments() {
         assertThat(run(Map.of(), "trade")).isEqualTo(1);
         assertThat(run(Map.of(), "trades", "AERO01")).isEqualTo(1);
-        assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("""
-            bourse: 'trade' is not a report, there are: trades, orders, tax, settlement, customers, execution, \
+        assertThat(err.toString()).isEqualTo("""
+            bourse: NAME: 'trade' is not allowed, allowed are trades, orders, tax, settlement, customers, execution, \
             compliance, reconciliation
-            bourse: 'AERO01' is no option, options are --KEY=VALUE
+            bourse: 'AERO01' is one word too many, './report --help' shows what is allowed
             """);
         assertThat(calls).isEmpty();
     }

@@ -3,12 +3,14 @@ package dev.bourse.cli.supervise;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.platform.config.SettingSources;
+import dev.bourse.platform.config.Settings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 /** The arguments of each process of a local cluster. */
 class ClusterPlanTest {
@@ -28,11 +30,7 @@ class ClusterPlanTest {
                         Tuple.tuple("classification-2", 9093, -1),
                         Tuple.tuple("web-2", 9094, 8081));
         assertThat(plan.members().getFirst().arguments())
-                .containsExactly(
-                        "--node.name=data-1",
-                        "--node.supervised=true",
-                        "--cluster.minimum=5",
-                        "--management.port=9081");
+                .containsExactly("--cluster.minimum=5", "--management.port=9081");
     }
 
     @Test
@@ -47,20 +45,8 @@ class ClusterPlanTest {
         assertThat(plan.members())
                 .extracting(ClusterPlan.Member::arguments)
                 .containsExactly(
-                        List.of(
-                                "--cluster.name=x",
-                                "--data.batch=7",
-                                "--node.name=data-1",
-                                "--node.supervised=true",
-                                "--cluster.minimum=1",
-                                "--management.port=0"),
-                        List.of(
-                                "--cluster.name=x",
-                                "--state.size=9",
-                                "--node.name=state-1",
-                                "--node.supervised=true",
-                                "--cluster.minimum=1",
-                                "--management.port=0"));
+                        List.of("--cluster.name=x", "--data.batch=7", "--cluster.minimum=1", "--management.port=0"),
+                        List.of("--cluster.name=x", "--state.size=9", "--cluster.minimum=1", "--management.port=0"));
     }
 
     @Test
@@ -79,8 +65,6 @@ class ClusterPlanTest {
                         "--data.rejects.file=some.where/rejects-data-2",
                         "--data.tcp.address=127.0.0.1:9402",
                         "--data.http.address=127.0.0.1:0",
-                        "--node.name=data-2",
-                        "--node.supervised=true",
                         "--cluster.minimum=2",
                         "--management.port=9091");
     }
@@ -106,14 +90,11 @@ class ClusterPlanTest {
 
     @Test
     void withTradingEachProcessAcceptsItsSettingsAndTheNodesStayOutOfTheCluster() {
-        SuperviseOptions options = SuperviseOptions.from(
-                SettingSources.read(
-                        List.of("--trading=true", "--gateway.port=7000", "--participants.rate=5"), Map.of()),
-                Map.of());
-        Map<String, List<String>> arguments = options.plan().members().stream()
+        SuperviseCommand command = CommandLine.populateCommand(new SuperviseCommand(), "--trading");
+        SettingSources sources = SettingSources.read(List.of("--gateway.port=7000", "--participants.rate=5"), Map.of());
+        Map<String, List<String>> arguments = command.plan(sources, Settings.of(sources), Map.of()).members().stream()
                 .collect(Collectors.toMap(ClusterPlan.Member::name, ClusterPlan.Member::arguments));
 
-        assertThat(options.faults()).allMatch(fault -> fault.startsWith("there is no jar"));
         assertThat(arguments).hasSize(12);
         assertThat(arguments.get("exchange-3"))
                 .contains(

@@ -2,6 +2,7 @@ package dev.bourse.cli.supervise;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.cli.cluster.LocalCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The supervisor with small scripts as processes, which are really killed. */
 class SupervisorTest {
     private static final String RUNNING = """
-        echo "joined the cluster x as $2, management at http://127.0.0.1:1"
+        echo "joined the cluster x as $1, management at http://127.0.0.1:1"
         echo "up after 1 ms, management at http://127.0.0.1:1"
         read word
         echo "told: $word" >> ended
@@ -115,22 +116,14 @@ class SupervisorTest {
         Files.writeString(folder.resolve("script"), "cd " + folder.toAbsolutePath() + "\n" + script);
         Supervisor started = new Supervisor(
                 ClusterPlan.of(counts, Map.of(), -1, -1, -1),
-                processes(),
-                new RestartPolicy.Limits(1, 1, deaths, 60_000),
-                new Random(1),
+                new LocalCluster(folder),
+                member -> List.of("/bin/sh", folder.resolve("script").toString()),
+                () -> new RestartPolicy(new RestartPolicy.Limits(1, 1, deaths, 60_000), new Random(1)),
                 events(),
-                management -> CompletableFuture.completedFuture(answering),
+                process -> CompletableFuture.completedFuture(answering),
                 20);
         supervisor = Optional.of(started);
         return started.start();
-    }
-
-    private MemberProcesses processes() {
-        List<String> command = List.of("/bin/sh", folder.resolve("script").toString());
-        return new MemberProcesses(
-                Map.of("data", command, "state", command),
-                Map.of("BOURSE_REDIS_URL", "redis://:secret@127.0.0.1:6379"),
-                folder);
     }
 
     private ConsoleEvents events() {

@@ -6,10 +6,10 @@ import dev.bourse.classification.payload.EngineLoader;
 import dev.bourse.classification.python.PythonOptions;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Universe;
-import dev.bourse.platform.config.CommandFaults;
-import dev.bourse.platform.config.SettingSources;
+import dev.bourse.platform.config.CommandSettings;
 import dev.bourse.platform.config.Settings;
-import dev.bourse.platform.file.FileFailures;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.launch.CommandLines;
 import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.platform.telemetry.Logging;
@@ -18,7 +18,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
-import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -26,103 +26,76 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/** {@code ./bourse engine}: stores engines in the registry, lists and removes them. */
-public final class EngineCommand {
-    private static final List<String> USAGE = List.of(
-            "usage: ./bourse engine put ID FILE     stores a program (.py), a model or parameters as the new version",
-            "       ./bourse engine list            shows the engines and where they run",
-            "       ./bourse engine info ID         shows the versions of an engine",
-            "       ./bourse engine remove ID       removes an engine",
-            "",
-            "  --redis.url=URL  the Redis of the cluster, default: the one that './bourse run' started in this folder");
+/** {@code bourse engine}: stores engines in the registry, lists and removes them. The exit code is 1 if that fails. */
+@Command(
+        name = "engine",
+        exitCodeOnInvalidInput = 1,
+        modelTransformer = CommandSettings.class,
+        description = {
+            "Stores engines for all processes: Python, ONNX or parameters.",
+            "It uses the Redis server that './bourse run' has started in this folder.",
+            "After the command, --redis.url=URL names another."
+        })
+public final class EngineCommand implements Runnable {
     private static final Pattern ID = Pattern.compile("[a-z][a-z0-9-]{0,31}");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long MEGABYTE = 1 << 20;
 
-    private final EngineRegistry registry;
-    private final Vertx vertx;
-    private final PrintStream out;
-    private final PythonOptions python;
+    @Spec
+    private @Nullable CommandSpec spec;
 
-    private EngineCommand(Vertx vertx, EngineRegistry registry, PythonOptions python, PrintStream out) {
-        this.vertx = vertx;
-        this.registry = registry;
-        this.python = python;
-        this.out = out;
-    }
-
-    /** Runs a command. The exit code is 1 if it fails. */
-    public static void main(String[] arguments) {
-        System.exit(run(Arrays.asList(arguments), System.getenv(), System.out, System.err));
-    }
-
-    /** Runs a command and returns its exit code. Blocks. */
-    public static int run(List<String> arguments, Map<String, String> environment, PrintStream out, PrintStream err) {
-        List<String> words =
-                arguments.stream().takeWhile(word -> !word.startsWith("-")).toList();
-        if (!isComplete(words)) {
-            boolean help = arguments.contains("--help") || arguments.contains("-h");
-            USAGE.forEach(help ? out::println : err::println);
-            return help ? 0 : 1;
-        }
-        Settings settings =
-                Settings.of(SettingSources.read(arguments.subList(words.size(), arguments.size()), environment));
-        PythonOptions python = PythonOptions.from(settings).forOwnFile();
-        Optional<RedisAddress> address = RedisAddress.fromCommand(settings);
-        if (address.isEmpty() && CommandFaults.of(settings).isEmpty()) {
-            settings.fault(
-                    "redis.url", "is not set, name the Redis of the cluster, or use the folder of './bourse run'");
-        }
-        List<String> faults = CommandFaults.of(settings);
-        if (!faults.isEmpty()) {
-            faults.forEach(fault -> err.println("bourse: " + fault));
-            return 1;
-        }
-        Logging.muteConnections();
-        Vertx vertx = Vertx.vertx();
-        RedisLink redis = RedisLink.open(vertx, address.orElseThrow(), TIMEOUT, opened -> Future.succeededFuture());
-        try {
-            join(redis.connected(TIMEOUT));
-            return new EngineCommand(vertx, new EngineRegistry(vertx, redis), python, out).run(words);
-        } catch (IllegalArgumentException | IOException invalid) {
-            err.println("bourse: " + FileFailures.message(invalid));
-            return 1;
-        } catch (CompletionException failed) {
-            err.println("bourse: "
-                    + Optional.ofNullable(failed.getCause()).orElse(failed).getMessage());
-            return 1;
-        } finally {
+    /** The registry, for the time of one command. */
+    private record Connection(Vertx vertx, RedisLink redis, EngineRegistry registry, PythonOptions python)
+            implements AutoCloseable {
+        @Override
+        public void close() {
             // In two steps, because a future of a closed event loop never completes.
             join(redis.close().otherwiseEmpty());
             join(vertx.close());
         }
     }
 
-    private static boolean isComplete(List<String> words) {
-        return switch (words.isEmpty() ? "" : words.getFirst()) {
-            case "put" -> words.size() == 3;
-            case "list" -> words.size() == 1;
-            case "info", "remove" -> words.size() == 2;
-            default -> false;
-        };
+    @Override
+    public void run() {
+        throw CommandLines.missingSubcommand(Objects.requireNonNull(spec));
     }
 
-    private int run(List<String> words) throws IOException {
-        return switch (words.getFirst()) {
-            case "put" -> put(words.get(1), Path.of(words.get(2)));
-            case "info" -> info(words.get(1));
-            case "remove" -> remove(words.get(1));
-            default -> list();
-        };
+    private Connection connect() {
+        Settings settings = CommandSettings.of(Objects.requireNonNull(spec), System.getenv());
+        PythonOptions python = PythonOptions.from(settings).forOwnFile();
+        Optional<RedisAddress> named = RedisAddress.fromCommand(settings);
+        CommandSettings.requireValid(settings);
+        RedisAddress address = named.orElseThrow(() -> new StartFailure(
+                "redis.url: is not set, name the Redis of the cluster, or use the folder of './bourse run'"));
+        Logging.muteConnections();
+        Vertx vertx = Vertx.vertx();
+        RedisLink redis = RedisLink.open(vertx, address, TIMEOUT, opened -> Future.succeededFuture());
+        Connection connection = new Connection(vertx, redis, new EngineRegistry(vertx, redis), python);
+        try {
+            join(redis.connected(TIMEOUT));
+            return connection;
+        } catch (CompletionException unreachable) {
+            connection.close();
+            throw unreachable;
+        }
     }
 
-    private int put(String id, Path file) throws IOException {
+    @Command(name = "put", description = "Stores a program (.py), a model or parameters as the new version.")
+    void put(
+            @Parameters(paramLabel = "ID", description = "The name of the engine.") String id,
+            @Parameters(paramLabel = "FILE", description = "Its payload.") Path file)
+            throws IOException {
         if (!ID.matcher(id).matches()) {
             throw new IllegalArgumentException("the id '" + id
                     + "' is not allowed, allowed are up to 32 small letters, digits and hyphens, a letter first");
@@ -133,23 +106,29 @@ public final class EngineCommand {
         if (Files.size(file) == 0) {
             throw new IllegalArgumentException(file + " is empty, allowed is a file with a payload");
         }
-        EngineVersion version = read(id, file);
-        try (FileChannel channel = FileChannel.open(file)) {
+        try (Connection connection = connect();
+                FileChannel channel = FileChannel.open(file)) {
+            EngineVersion version = read(id, file, connection.python());
             long[] percent = {0};
-            join(registry.put(version, offset -> chunk(channel, offset), Clock.SYSTEM.millis(), stored -> {
-                long now = 10 * (10 * stored / version.bytes());
-                if (now > percent[0]) {
-                    percent[0] = now;
-                    out.println(now + " % of " + size(version) + " stored");
-                }
-            }));
+            join(connection
+                    .registry()
+                    .put(
+                            version,
+                            offset -> chunk(connection.vertx(), channel, offset),
+                            Clock.SYSTEM.millis(),
+                            stored -> {
+                                long now = 10 * (10 * stored / version.bytes());
+                                if (now > percent[0]) {
+                                    percent[0] = now;
+                                    out().println(now + " % of " + size(version) + " stored");
+                                }
+                            }));
+            out().println(version + " is stored. './bourse engine list' shows where it runs");
         }
-        out.println(version + " is stored. './bourse engine list' shows where it runs");
-        return 0;
     }
 
     /** Loads the engine once, so that a payload that cannot be used is not stored. */
-    private EngineVersion read(String id, Path file) throws IOException {
+    private static EngineVersion read(String id, Path file, PythonOptions python) throws IOException {
         EngineLoader factories = EngineLoader.fromClassPath();
         if (factories.knows(id) && PayloadLoader.isPython(file)) {
             throw new IllegalArgumentException("the id '" + id + "' belongs to a Java engine, choose another one");
@@ -168,7 +147,7 @@ public final class EngineCommand {
         }
     }
 
-    private Future<Buffer> chunk(FileChannel channel, long offset) {
+    private static Future<Buffer> chunk(Vertx vertx, FileChannel channel, long offset) {
         return vertx.executeBlocking(() -> {
             ByteBuffer bytes = ByteBuffer.allocate(EngineRegistry.CHUNK_BYTES);
             while (bytes.hasRemaining() && channel.read(bytes, offset + bytes.position()) >= 0) {
@@ -178,43 +157,57 @@ public final class EngineCommand {
         });
     }
 
-    private int list() {
-        Map<String, RegistryEntry> entries = join(registry.list());
-        Map<String, String> reports = join(registry.reports());
-        if (entries.isEmpty()) {
-            out.println("There are no engines in the registry. './bourse engine put ID FILE' stores one.");
+    @Command(name = "list", description = "Shows the engines and where they run.")
+    void list() {
+        try (Connection connection = connect()) {
+            Map<String, RegistryEntry> entries = join(connection.registry().list());
+            Map<String, String> reports = join(connection.registry().reports());
+            if (entries.isEmpty()) {
+                out().println("There are no engines in the registry. './bourse engine put ID FILE' stores one.");
+            }
+            entries.forEach((id, entry) -> out().printf(
+                            "%-20s version %-10s %10s   %s%n",
+                            id,
+                            entry.current().name(),
+                            size(entry.current()),
+                            reports.getOrDefault(id, "no process has it yet")));
         }
-        entries.forEach((id, entry) -> out.printf(
-                "%-20s version %-10s %10s   %s%n",
-                id, entry.current().name(), size(entry.current()), reports.getOrDefault(id, "no process has it yet")));
-        return 0;
     }
 
-    private int info(String id) {
-        RegistryEntry entry = join(registry.list()).get(id);
-        if (entry == null) {
-            throw unknown(id);
+    @Command(name = "info", description = "Shows the versions of an engine.")
+    void info(@Parameters(paramLabel = "ID", description = "The name of the engine.") String id) {
+        try (Connection connection = connect()) {
+            RegistryEntry entry = join(connection.registry().list()).get(id);
+            if (entry == null) {
+                throw unknown(id);
+            }
+            out().println("stored    " + Instant.ofEpochMilli(entry.time()));
+            print("current ", entry.current());
+            entry.previous().ifPresent(previous -> print("previous", previous));
+            out().println("status    "
+                    + join(connection.registry().reports()).getOrDefault(id, "no process has it yet"));
         }
-        out.println("stored    " + Instant.ofEpochMilli(entry.time()));
-        print("current ", entry.current());
-        entry.previous().ifPresent(previous -> print("previous", previous));
-        out.println("status    " + join(registry.reports()).getOrDefault(id, "no process has it yet"));
-        return 0;
     }
 
     private void print(String which, EngineVersion version) {
-        out.println(which + "  version " + version.name() + ", " + size(version) + ", sha-256 " + version.sha256());
-        out.println("          classes " + String.join(", ", version.classes())
+        out().println(which + "  version " + version.name() + ", " + size(version) + ", sha-256 " + version.sha256());
+        out().println("          classes " + String.join(", ", version.classes())
                 + (version.restingClass().isEmpty() ? "" : ", normal class " + version.restingClass())
                 + (version.market().isEmpty() ? "" : ", needs " + String.join(", ", version.market())));
     }
 
-    private int remove(String id) {
-        if (!join(registry.remove(id))) {
-            throw unknown(id);
+    @Command(name = "remove", description = "Removes an engine.")
+    void remove(@Parameters(paramLabel = "ID", description = "The name of the engine.") String id) {
+        try (Connection connection = connect()) {
+            if (!join(connection.registry().remove(id))) {
+                throw unknown(id);
+            }
         }
-        out.println("engine '" + id + "' is removed");
-        return 0;
+        out().println("engine '" + id + "' is removed");
+    }
+
+    private PrintWriter out() {
+        return Objects.requireNonNull(spec).commandLine().getOut();
     }
 
     private static IllegalArgumentException unknown(String id) {

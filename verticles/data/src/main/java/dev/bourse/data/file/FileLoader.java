@@ -39,7 +39,6 @@ final class FileLoader implements AutoCloseable {
     private static final int DATABASE_THREADS = 1;
 
     private final ReadHints hints;
-    private final long maxTicks;
     private final LocalInstruments symbols;
     private final RowLedger ledger;
     private final Overlaps overlaps = new Overlaps();
@@ -50,7 +49,6 @@ final class FileLoader implements AutoCloseable {
     /** @param symbols numbers the symbols. Its decimals have no meaning */
     FileLoader(FileOptions options, LocalInstruments symbols, RowLedger ledger, Consumer<FileTick> sink) {
         this.hints = options.hints();
-        this.maxTicks = options.maxTicks();
         this.symbols = symbols;
         this.ledger = ledger;
         this.sink = tick -> {
@@ -82,9 +80,6 @@ final class FileLoader implements AutoCloseable {
         return ticks;
     }
 
-    private boolean wantsMore() {
-        return ticks < maxTicks;
-    }
 
     private RowSource rowsOf(SourceFile file) throws IOException, SQLException {
         if (file.beginsWith("PAR1")) {
@@ -125,7 +120,7 @@ final class FileLoader implements AutoCloseable {
         } catch (InvalidRow invalid) {
             ledger.reject(origin, invalid.verdict(), row.toString(), invalid.detail());
         }
-        return wantsMore();
+        return true;
     }
 
     private List<String> loadRecords(SourceFile file, TickFormat format) throws IOException {
@@ -164,7 +159,7 @@ final class FileLoader implements AutoCloseable {
                         () -> ByteBuffer.allocate(PART_BYTES),
                         part -> part.limit(input.readNBytes(part.array(), 0, PART_BYTES)))) {
             int filled = 0;
-            for (boolean end = false; !end && wantsMore(); ) {
+            for (boolean end = false; !end; ) {
                 ByteBuffer part = parts.next();
                 part.get(0, buffer, filled, part.limit());
                 filled += part.limit();

@@ -21,9 +21,8 @@ import java.util.function.Function;
  *
  * @param priceDecimals decimals of all prices, empty for those that each instrument needs
  * @param sizeDecimals decimals of all sizes, in the same way
- * @param maxTicks number of ticks after which the rest of the files is left out
  */
-public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalInt sizeDecimals, long maxTicks) {
+public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalInt sizeDecimals) {
     /** The beginning of the keys of the settings. */
     public static final String PREFIX = "data.file.";
 
@@ -46,14 +45,9 @@ public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalIn
         return new FileOptions(
                 hints,
                 decimals(settings, "data.file.price-decimals"),
-                decimals(settings, "data.file.size-decimals"),
-                Long.MAX_VALUE);
+                decimals(settings, "data.file.size-decimals"));
     }
 
-    /** These options for a sample from the beginning of the files. */
-    public FileOptions first(long ticks) {
-        return new FileOptions(hints, priceDecimals, sizeDecimals, ticks);
-    }
 
     private static OptionalInt decimals(Settings settings, String key) {
         int decimals = settings.integer(key, -1, -1, Decimals.MAX_DECIMALS);

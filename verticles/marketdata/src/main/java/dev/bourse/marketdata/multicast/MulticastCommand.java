@@ -14,15 +14,15 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
-/** {@code ./bourse multicast}: follows the feed and prints its gaps. */
+/** {@code bourse multicast}: follows the feed and prints its gaps. */
 @Command(
-        name = "./bourse multicast",
-        sortOptions = false,
-        description = "Follows the multicast feed on both lines, and shows its gaps.",
+        name = "multicast",
+        description = "Follows the multicast feed of market data on both lines, and shows its gaps.",
         footer = "The exit code is 1 if events were lost or a sector had no heartbeat.")
 public final class MulticastCommand implements Callable<Integer> {
 
@@ -34,6 +34,7 @@ public final class MulticastCommand implements Callable<Integer> {
     @Option(
             names = "--line",
             paramLabel = "GROUP,REQUESTS,INTERFACE",
+            converter = Line.class,
             description = "Addresses of a sender, once for each. Default: lines A and B of this machine.")
     private List<MulticastChannels> lines = new ArrayList<>(
             List.of(MulticastChannels.DefaultLine.A.channels(), MulticastChannels.DefaultLine.B.channels()));
@@ -41,26 +42,9 @@ public final class MulticastCommand implements Callable<Integer> {
     @Option(names = "--seconds", paramLabel = "N", description = "Ends after this time. Default: never.")
     private long seconds = Long.MAX_VALUE;
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Shows this text.")
-    boolean help;
-
     private final List<FollowedSector> sectors = new ArrayList<>();
 
     private record FollowedSector(MulticastReceiver receiver, MulticastReport report) {}
-
-    /** Runs the command, and returns its exit code. */
-    public static int run(String... arguments) {
-        return new CommandLine(new MulticastCommand())
-                .registerConverter(MulticastChannels.class, MulticastCommand::line)
-                .setExecutionExceptionHandler((failure, command, parsed) -> {
-                    command.getErr().println("bourse: " + failure.getMessage());
-                    return 1;
-                })
-                .execute(arguments);
-    }
 
     @Override
     public Integer call() {
@@ -125,12 +109,15 @@ public final class MulticastCommand implements Callable<Integer> {
                 Instant.ofEpochMilli(Clock.SYSTEM.millis()).atZone(ZoneOffset.UTC), text);
     }
 
-    private static MulticastChannels line(String text) {
-        String[] parts = text.split(",", -1);
-        if (parts.length != 3) {
-            throw new CommandLine.TypeConversionException(
-                    "'" + text + "' is not like 224.20.30.39:40456,localhost:40457,localhost");
+    static final class Line implements ITypeConverter<MulticastChannels> {
+        @Override
+        public MulticastChannels convert(String text) {
+            String[] parts = text.split(",", -1);
+            if (parts.length != 3) {
+                throw new TypeConversionException(
+                        "'" + text + "' is not like 224.20.30.39:40456,localhost:40457,localhost");
+            }
+            return new MulticastChannels(parts[0], parts[1], parts[2]);
         }
-        return new MulticastChannels(parts[0], parts[1], parts[2]);
     }
 }

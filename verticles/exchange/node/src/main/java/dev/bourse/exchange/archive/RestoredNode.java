@@ -19,14 +19,14 @@ import java.util.regex.Pattern;
  * Creates a node's directory from the archive of its journal. It contains the archived journal and the snapshots. The
  * node creates its outputs again, starting from the newest snapshot.
  */
-final class RestoredNode {
+public final class RestoredNode {
     private static final Pattern RECORDING = Pattern.compile("recordingId=(\\d+)");
     private static final Pattern START = Pattern.compile("startPosition=(\\d+)");
 
     private RestoredNode() {}
 
     /** Restores a node. Returns how many files were copied. */
-    static int restore(Path archive, Path directory) throws IOException {
+    public static int restore(Path archive, Path directory) throws IOException {
         ArchiveContents.read(archive);
         if (Files.exists(directory)) {
             throw new IOException(directory + " exists already, choose a new directory");

@@ -6,12 +6,11 @@ import dev.bourse.exchange.matching.OrderStore;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
-import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +25,8 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code match FILE}: applies a command file to an empty order book and writes the results. */
 @Command(
         name = "match",
-        mixinStandardHelpOptions = true,
-        description = "Applies a file of order commands to an empty order book. Files that end with .gz are gzip.")
+        description = {"Applies a file of order commands to an empty order book.", "Files that end with .gz are gzip."})
 public final class MatchTool implements Callable<Integer> {
-    private static final int EXIT_BAD_INPUT = 1;
 
     @Parameters(paramLabel = "FILE", description = "The command file, .csv or .csv.gz.")
     private Path file = Path.of("");
@@ -71,20 +68,14 @@ public final class MatchTool implements Callable<Integer> {
         }
     }
 
-    /** Runs the file. Returns 0, or 1 after an error message of one line. */
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         try {
             run();
             return 0;
         } catch (CommandFileException fault) {
-            err().println("match: " + fault.getMessage());
-        } catch (NoSuchFileException missing) {
-            err().println("match: no such file or folder: " + missing.getFile());
-        } catch (IOException failed) {
-            err().println("match: " + failed);
+            throw new IOException(fault.getMessage(), fault);
         }
-        return EXIT_BAD_INPUT;
     }
 
     private void run() throws IOException, CommandFileException {
@@ -107,7 +98,10 @@ public final class MatchTool implements Callable<Integer> {
             }
             checkpoints.end(commands);
             BookPrinter.print(book, bookOut);
-            out().println(summary(commands, trades, book, System.nanoTime() - start));
+            Objects.requireNonNull(spec)
+                    .commandLine()
+                    .getOut()
+                    .println(summary(commands, trades, book, System.nanoTime() - start));
         }
     }
 
@@ -131,17 +125,5 @@ public final class MatchTool implements Callable<Integer> {
                         ? new GZIPOutputStream(Files.newOutputStream(path))
                         : Files.newOutputStream(path),
                 StandardCharsets.UTF_8));
-    }
-
-    private PrintWriter out() {
-        return spec == null
-                ? new PrintWriter(System.out, true, StandardCharsets.UTF_8)
-                : spec.commandLine().getOut();
-    }
-
-    private PrintWriter err() {
-        return spec == null
-                ? new PrintWriter(System.err, true, StandardCharsets.UTF_8)
-                : spec.commandLine().getErr();
     }
 }

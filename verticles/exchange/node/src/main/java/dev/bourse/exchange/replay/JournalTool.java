@@ -5,6 +5,7 @@ import dev.bourse.exchange.journal.JournalWriter;
 import dev.bourse.exchange.simulation.SimulatedSession;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -17,10 +18,11 @@ import picocli.CommandLine.Spec;
 /** {@code journal FILE}: writes the journal of a simulated session, as an example for {@code replay}. */
 @Command(
         name = "journal",
-        mixinStandardHelpOptions = true,
-        description = "Writes the journal of a simulated trading session. The same options give the same bytes.")
+        description = {
+            "Writes the journal of a simulated trading session, to try replay.",
+            "The same options give the same bytes."
+        })
 public final class JournalTool implements Callable<Integer> {
-    private static final int BAD_INPUT = 1;
     private static final long STEP_MICROS = 10;
 
     @Spec
@@ -29,33 +31,44 @@ public final class JournalTool implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "The journal to write. An existing file is replaced.")
     private Path file = Path.of("");
 
-    @Option(names = "--seed", defaultValue = "1", description = "Random seed (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Random seed (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Option(
             names = "--commands",
+            paramLabel = "N",
             defaultValue = "10000",
             description = "Number of commands after the setup (default: ${DEFAULT-VALUE}).")
     private int commands;
 
-    @Option(names = "--instruments", defaultValue = "3", description = "Instruments (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--instruments",
+            paramLabel = "N",
+            defaultValue = "3",
+            description = "Instruments (default: ${DEFAULT-VALUE}).")
     private int instruments;
 
-    @Option(names = "--accounts", defaultValue = "20", description = "Accounts (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--accounts",
+            paramLabel = "N",
+            defaultValue = "20",
+            description = "Accounts (default: ${DEFAULT-VALUE}).")
     private int accounts;
 
     @Option(
             names = "--open",
+            paramLabel = "N",
             defaultValue = "500",
             description = "Approximate number of open orders (default: ${DEFAULT-VALUE}).")
     private int open;
 
     @Override
-    public Integer call() {
-        CommandSpec command = spec;
-        if (command == null) {
-            throw new IllegalStateException("not run by picocli");
-        }
+    public Integer call() throws IOException {
+        CommandSpec command = Objects.requireNonNull(spec);
         requireWithin(command, "--commands", commands, Integer.MAX_VALUE);
         requireWithin(command, "--instruments", instruments, 60_000);
         requireWithin(command, "--accounts", accounts, 4_000_000);
@@ -72,9 +85,6 @@ public final class JournalTool implements Callable<Integer> {
                 core.apply(session.buffer(), 0, length, timestamp, session);
                 left -= session.isSettingUp() ? 0 : 1;
             }
-        } catch (IOException e) {
-            command.commandLine().getErr().println("cannot write " + file + ": " + e.getMessage());
-            return BAD_INPUT;
         }
         new StatePrinter(core.view(), command.commandLine().getOut()).summary(core);
         return 0;

@@ -4,6 +4,7 @@ import dev.bourse.exchange.archive.ArchivedJournal;
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.journal.JournalException;
 import dev.bourse.exchange.journal.JournalReplay;
+import dev.bourse.platform.file.FileFailures;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -24,10 +26,8 @@ import picocli.CommandLine.Spec;
 /** {@code replay JOURNAL}: replays a journal up to a command, and prints the state of the exchange. */
 @Command(
         name = "replay",
-        mixinStandardHelpOptions = true,
-        description = "Replays a journal up to a command and prints the state of the exchange.")
+        description = "Replays a journal or a day of its archive, and prints the state of the exchange.")
 public final class ReplayTool implements Callable<Integer> {
-    private static final int BAD_INPUT = 1;
     private static final int EXPECTED_ORDERS = 1 << 16;
 
     @Spec
@@ -64,39 +64,32 @@ public final class ReplayTool implements Callable<Integer> {
     private boolean outputs;
 
     @Override
-    public Integer call() {
-        CommandSpec command = spec;
-        if (command == null) {
-            throw new IllegalStateException("not run by picocli");
-        }
+    public Integer call() throws IOException {
+        CommandSpec command = Objects.requireNonNull(spec);
         if (until < 1) {
             throw new ParameterException(command.commandLine(), "--until is " + until + ", allowed is 1 or more");
         }
         PrintWriter out = command.commandLine().getOut();
-        PrintWriter errors = command.commandLine().getErr();
+
         ExchangeCore core = new ExchangeCore(EXPECTED_ORDERS);
         StatePrinter printer = new StatePrinter(core.view(), out);
         OutputPrinter history = new OutputPrinter(out, outputs, order);
         try {
             replay(core, history);
-        } catch (NoSuchFileException e) {
-            errors.println("no file " + e.getMessage());
-            return BAD_INPUT;
-        } catch (IOException | JournalException e) {
-            errors.println(e.getMessage());
+        } catch (NoSuchFileException missing) {
+            throw missing;
+        } catch (IOException | JournalException damaged) {
             printer.summary(core);
-            return BAD_INPUT;
+            throw new IOException(FileFailures.message(damaged), damaged);
         }
         printer.summary(core);
         if (order != 0 && history.printed() == 0) {
-            errors.println("no order " + order + " in commands 1 to " + core.commandNumber());
-            return BAD_INPUT;
+            throw new IllegalArgumentException("no order " + order + " in commands 1 to " + core.commandNumber());
         }
         for (String symbol : books) {
             if (!printer.book(symbol)) {
-                errors.println("no instrument " + symbol + " after command " + core.commandNumber() + ", allowed: "
-                        + printer.instruments());
-                return BAD_INPUT;
+                throw new IllegalArgumentException("no instrument " + symbol + " after command " + core.commandNumber()
+                        + ", allowed: " + printer.instruments());
             }
         }
         if (accounts) {

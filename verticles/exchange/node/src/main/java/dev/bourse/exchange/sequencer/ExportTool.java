@@ -1,8 +1,8 @@
 package dev.bourse.exchange.sequencer;
 
-import dev.bourse.platform.config.StartFailure;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -11,12 +11,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code export DIRECTORY FILE}: writes a stopped node's journal to a file, which can be replayed on any machine. */
-@Command(
-        name = "export",
-        mixinStandardHelpOptions = true,
-        description = "Writes the journal of a stopped node to a file for replay.")
+@Command(name = "export", description = "Writes the journal of a stopped node to a file for replay.")
 public final class ExportTool implements Callable<Integer> {
-    private static final int BAD_INPUT = 1;
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -28,19 +24,9 @@ public final class ExportTool implements Callable<Integer> {
     private Path file = Path.of("");
 
     @Override
-    public Integer call() {
-        CommandSpec command = spec;
-        if (command == null) {
-            throw new IllegalStateException("not run by picocli");
-        }
-        try {
-            long commands = JournalExport.export(directory, file);
-            command.commandLine().getOut().println(commands + " commands exported");
-            command.commandLine().getOut().flush();
-            return 0;
-        } catch (StartFailure | IOException failed) {
-            command.commandLine().getErr().println("cannot export: " + failed.getMessage());
-            return BAD_INPUT;
-        }
+    public Integer call() throws IOException {
+        long commands = JournalExport.export(directory, file);
+        Objects.requireNonNull(spec).commandLine().getOut().println(commands + " commands exported");
+        return 0;
     }
 }

@@ -2,7 +2,7 @@ package dev.bourse.exchange.commandfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.exchange.ExchangeTool;
+import dev.bourse.platform.launch.CommandLines;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -41,7 +41,6 @@ class MatchToolTest {
         Path checkpoints = folder.resolve("checkpoints.csv");
 
         int exit = run(
-                "match",
                 file.toString(),
                 "--trades",
                 trades.toString(),
@@ -71,7 +70,7 @@ class MatchToolTest {
     void matchesTheDocumentedExampleByEachPolicy(String policy, String sizes) throws IOException {
         Path trades = folder.resolve("trades.csv");
 
-        run("match", "../../../docs/examples/one-price.csv", "--policy", policy, "--trades", trades.toString());
+        run("../../../docs/examples/one-price.csv", "--policy", policy, "--trades", trades.toString());
 
         assertThat(Files.readAllLines(trades).stream().skip(1).map(line -> line.split(",")[6]))
                 .containsExactly(sizes.split(" "));
@@ -79,8 +78,8 @@ class MatchToolTest {
 
     @Test
     void anUnknownPolicyIsRefusedWithTheAllowedOnes() {
-        assertThat(run("match", "orders.csv", "--policy", "fifo")).isEqualTo(2);
-        assertThat(err.toString()).contains("'fifo', allowed are price-time, pro-rata and price-size-time");
+        assertThat(run("orders.csv", "--policy", "fifo")).isEqualTo(2);
+        assertThat(err.toString()).contains("'fifo' is not allowed, allowed are price-time, pro-rata, price-size-time");
     }
 
     @ParameterizedTest
@@ -104,26 +103,26 @@ class MatchToolTest {
     void rejectsInvalidLines(String line, String fault) throws IOException {
         Path file = file(HEADER + "0,CANCEL,9,9,,,,,\n" + line + "\n");
 
-        int exit = run("match", file.toString());
+        int exit = run(file.toString());
 
         assertThat(exit).isEqualTo(1);
         assertThat(err.toString().lines()).hasSize(1);
-        assertThat(err.toString()).startsWith("match: " + file + " line 3: " + fault);
+        assertThat(err.toString()).startsWith("bourse: " + file + " line 3: " + fault);
     }
 
     @Test
     @DisplayName("reports a missing header and a missing file in one line")
     void rejectsInvalidFiles() throws IOException {
-        assertThat(run("match", file("1,2,3\n").toString())).isEqualTo(1);
+        assertThat(run(file("1,2,3\n").toString())).isEqualTo(1);
         assertThat(err.toString()).contains("line 1: header is \"1,2,3\", allowed: seq,command,");
-        assertThat(run("match", folder.resolve("absent.csv").toString())).isEqualTo(1);
-        assertThat(err.toString().lines().toList()).element(1).asString().contains("no such file or folder");
+        assertThat(run(folder.resolve("absent.csv").toString())).isEqualTo(1);
+        assertThat(err.toString().lines().toList()).element(1).asString().contains("No such file or directory");
     }
 
     @Test
     @DisplayName("exits with code 2 if no file is given")
     void requiresAFile() {
-        assertThat(run("match")).isEqualTo(2);
+        assertThat(run()).isEqualTo(2);
         assertThat(err.toString()).contains("FILE");
     }
 
@@ -132,7 +131,7 @@ class MatchToolTest {
     }
 
     private int run(String... arguments) {
-        CommandLine tool = ExchangeTool.commandLine();
+        CommandLine tool = CommandLines.of(new MatchTool());
         tool.setOut(new PrintWriter(out, true));
         tool.setErr(new PrintWriter(err, true));
         return tool.execute(arguments);

@@ -3,7 +3,7 @@ package dev.bourse.exchange.commandfile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.bourse.exchange.ExchangeTool;
+import dev.bourse.platform.launch.CommandLines;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -33,9 +33,8 @@ class RecordedCommandsTest {
         Path book = folder.resolve("book.csv");
         Path checkpoints = folder.resolve("checkpoints.csv");
 
-        int exit = ExchangeTool.commandLine()
+        int exit = CommandLines.of(new MatchTool())
                 .execute(
-                        "match",
                         stream.toString(),
                         "--trades",
                         trades.toString(),

@@ -2,7 +2,7 @@ package dev.bourse.exchange.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.exchange.ExchangeTool;
+import dev.bourse.platform.launch.CommandLines;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 class ReplayToolTest {
     private final StringWriter errors = new StringWriter();
@@ -32,18 +33,22 @@ class ReplayToolTest {
 
     private List<String> run(String... arguments) {
         StringWriter out = new StringWriter();
-        ExchangeTool.commandLine()
+        tool(arguments[0])
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(errors))
-                .execute(arguments);
+                .execute(Arrays.copyOfRange(arguments, 1, arguments.length));
         return out.toString().lines().toList();
     }
 
+    private static CommandLine tool(String name) {
+        return CommandLines.of(name.equals("journal") ? new JournalTool() : new ReplayTool());
+    }
+
     private int exitCode(String... arguments) {
-        return ExchangeTool.commandLine()
+        return tool(arguments[0])
                 .setOut(new PrintWriter(new StringWriter()))
                 .setErr(new PrintWriter(errors))
-                .execute(arguments);
+                .execute(Arrays.copyOfRange(arguments, 1, arguments.length));
     }
 
     @Test
@@ -107,6 +112,6 @@ class ReplayToolTest {
         assertThat(errors.toString()).contains("no order 12345");
         assertThat(exitCode("replay", journal.toString(), "--until", "0")).isEqualTo(2);
         assertThat(exitCode("replay", folder.resolve("none").toString())).isEqualTo(1);
-        assertThat(errors.toString()).contains("no file");
+        assertThat(errors.toString()).contains("No such file");
     }
 }

@@ -2,11 +2,13 @@ package dev.bourse.exchange.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.exchange.ExchangeTool;
 import dev.bourse.exchange.archive.ArchivedJournal;
+import dev.bourse.exchange.archive.RestoredNode;
 import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.message.MessageText;
+import dev.bourse.exchange.replay.ReplayTool;
+import dev.bourse.platform.launch.CommandLines;
 import dev.bourse.platform.process.FreePorts;
 import io.aeron.cluster.RecordingLog;
 import java.io.IOException;
@@ -71,9 +73,9 @@ class ArchivedJournalTest {
         String day = LocalDate.ofInstant(Instant.ofEpochSecond(micros / 1_000_000), ZoneOffset.UTC)
                 .toString();
         StringWriter printed = new StringWriter();
-        ExchangeTool.commandLine()
+        CommandLines.of(new ReplayTool())
                 .setOut(new PrintWriter(printed))
-                .execute("replay", archive.toString(), "--day", day, "--outputs");
+                .execute(archive.toString(), "--day", day, "--outputs");
         List<String> lines = printed.toString().lines().toList();
         assertThat(lines.get(lines.size() - 2)).isEqualTo(marked);
         assertThat(lines.getLast()).startsWith("commands=" + commands + " ");
@@ -81,8 +83,7 @@ class ArchivedJournalTest {
 
         Path parent = directory.resolve("restored");
         Path restored = parent.resolve("node-0");
-        assertThat(ExchangeTool.commandLine().execute("restore", archive.toString(), restored.toString()))
-                .isZero();
+        assertThat(RestoredNode.restore(archive, restored)).isPositive();
         NodeOptions again = NodeUnderTest.options(parent, 0, 1, port);
         try (SequencerNode node = SequencerNode.start(again, ends::add);
                 TestClient client = client(node)) {

@@ -1,0 +1,158 @@
+package dev.bourse.chaos;
+
+import dev.bourse.cli.cluster.GroupName;
+import dev.bourse.cli.cluster.GroupProcess;
+import dev.bourse.cli.cluster.LocalCluster;
+import dev.bourse.platform.launch.Application;
+import dev.bourse.platform.process.JavaCommand;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The processes of a scenario, each at its location, and what a scenario observes of them from outside. */
+final class ClusterUnderTest implements AutoCloseable {
+    /** With fewer processors, the compilers of nine starting processes would need a minute. */
+    private static final int ENOUGH_PROCESSORS = 8;
+
+    /** A process may be frozen or cut off. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private final LocalCluster cluster;
+    private final List<String> flags;
+    private final TestEnvironment environment;
+    private final Function<String, List<String>> settings;
+    private final NewsVendor news = new NewsVendor();
+
+    /**
+     * @param heapMegabytes heap of each process
+     * @param logs folder of the log files
+     * @param settings arguments of a process by its name
+     */
+    ClusterUnderTest(
+            int heapMegabytes, Path logs, TestEnvironment environment, Function<String, List<String>> settings) {
+        this.environment = environment;
+        this.settings = settings;
+        cluster = new LocalCluster(logs);
+        flags = new ArrayList<>(List.of(
+                "-Xmx" + heapMegabytes + "m",
+                "-XX:+UseCompactObjectHeaders",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-Dbourse.root=" + Application.root()));
+        if (Runtime.getRuntime().availableProcessors() < ENOUGH_PROCESSORS) {
+            flags.addAll(JavaCommand.QUICK_START);
+        }
+    }
+
+    /** Starts a process without waiting for it, or starts it again. */
+    void start(String name) {
+        ProcessLocation location = environment.locationOf(name);
+        List<String> command = GroupName.of(name).command(flags, settings.apply(name));
+        command.addAll(0, location.command());
+        command.add("--management.host=" + location.host());
+        command.add("--management.port=0");
+        command.add("--cluster.host=" + location.host());
+        if (GroupName.of(name) == GroupName.WEB) {
+            command.add("--web.host=" + location.host());
+            command.add("--web.allowed-hosts=" + location.host());
+            command.add("--web.port=0");
+            command.add(news.setting());
+        }
+        cluster.start(name, command);
+    }
+
+    /** The processes, which can be killed, frozen and ended. */
+    LocalCluster cluster() {
+        return cluster;
+    }
+
+    GroupProcess get(String name) {
+        return cluster.get(name);
+    }
+
+    /** The names of all processes that were not removed, in the order of their start. */
+    List<String> names() {
+        return cluster.processes().stream().map(GroupProcess::name).toList();
+    }
+
+    /** The vendor of news that the web processes know. */
+    NewsVendor news() {
+        return news;
+    }
+
+    /** The response of the first web process that answers a GET. */
+    Optional<JsonObject> rest(String path) {
+        return cluster.pages().stream()
+                .flatMap(page -> HttpProbe.get(page + path).stream())
+                .findFirst()
+                .map(JsonObject::new);
+    }
+
+    /** The bars of a symbol from the REST API, oldest first, in the form of {@link ExpectedResult#bars}. */
+    List<String> bars(String symbol, String period) {
+        return rest("/v1/analysis/candles?symbol=" + URLEncoder.encode(symbol, StandardCharsets.UTF_8) + "&limit=5000&period="
+                        + period)
+                .map(answer -> answer.getJsonArray("candles", new JsonArray()).stream()
+                        .map(JsonObject.class::cast)
+                        .map(ClusterUnderTest::row)
+                        .toList())
+                .orElse(List.of());
+    }
+
+    private static String row(JsonObject bar) {
+        JsonObject inMillis = bar.copy().put("start", bar.getLong("start") / 1_000);
+        return ExpectedResult.BAR_COLUMNS.stream()
+                .map(column -> String.valueOf(inMillis.getValue(column, "")))
+                .collect(Collectors.joining(","));
+    }
+
+    /** The sum of a metric over all running processes. */
+    long metric(String prefix) {
+        return names().stream().mapToLong(name -> metric(name, prefix)).sum();
+    }
+
+    /** A metric of one process, 0 if it does not answer. */
+    long metric(String name, String prefix) {
+        return get(name).metric(prefix, TIMEOUT).orElse(0.0).longValue();
+    }
+
+    /** The current use of resources. */
+    ResourceTrend.Sample sample() {
+        Map<String, Long> resident = new LinkedHashMap<>();
+        cluster.processes().forEach(process -> resident.put(process.name(), residentMegabytes(process)));
+        return new ResourceTrend.Sample(resident, metric("bourse_state_lag"), metric("bourse_data_log_bytes") >> 20);
+    }
+
+    /** The resident memory in megabytes, 0 if the system does not report it. */
+    private static long residentMegabytes(GroupProcess process) {
+        try (Stream<String> status =
+                Files.lines(Path.of("/proc", String.valueOf(process.process().pid()), "status"))) {
+            return status.filter(line -> line.startsWith("VmRSS:"))
+                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1_024)
+                    .findFirst()
+                    .orElse(0);
+        } catch (IOException | UncheckedIOException unknown) {
+            return 0;
+        }
+    }
+
+    /** Kills all processes. */
+    @Override
+    public void close() {
+        cluster.close();
+        news.close();
+    }
+}

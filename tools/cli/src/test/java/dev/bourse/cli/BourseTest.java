@@ -1,0 +1,143 @@
+package dev.bourse.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.platform.process.Program;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
+
+/** The program as a whole: its help, its completion, and what it says about a wrong command line. */
+class BourseTest {
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+
+    static Stream<String> commands() {
+        return names(Bourse.commandLine());
+    }
+
+    private static Stream<String> names(CommandLine line) {
+        return line.getSubcommands().entrySet().stream()
+                .flatMap(command -> Stream.concat(
+                        Stream.of(command.getKey()),
+                        names(command.getValue()).map(name -> command.getKey() + " " + name)));
+    }
+
+    @Test
+    void theHelpListsEveryCommandWithItsPurpose() {
+        assertThat(run("help")).isZero();
+
+        assertThat(Bourse.commandLine().getSubcommands().keySet())
+                .contains("run", "start", "config", "analyse", "replay", "completion")
+                .allSatisfy(name -> assertThat(out.toString()).containsPattern("\n  " + name + " +[A-Z]"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void everyCommandHasAHelp(String command) {
+        CommandLine line = Bourse.commandLine();
+        for (String name : command.split(" ")) {
+            line = Objects.requireNonNull(line.getSubcommands().get(name));
+        }
+
+        assertThat(line.getCommandSpec().findOption("--help")).isNotNull();
+        assertThat(line.getCommandSpec().usageMessage().description()).isNotEmpty();
+        assertThat(line.getCommandSpec().args())
+                .allSatisfy(option ->
+                        assertThat(option.description()).as("%s", option).isNotEmpty());
+    }
+
+    @Test
+    void theHelpOfAGroupListsItsSettingsOnly() {
+        assertThat(run("start web --help")).isZero();
+
+        assertThat(out.toString())
+                .startsWith("Usage: bourse start GROUP")
+                .contains("\n--web.port=8080\n")
+                .doesNotContain("--data.feed");
+    }
+
+    @Test
+    void aCommandLoadsNoOther() {
+        assertThat(Bourse.commandLine("status", "--json").getSubcommands()).containsOnlyKeys("status");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        bourse conf                    | config
+        ./bourse start de              | demo
+        ./bourse start marketd         | marketdata
+        bourse config imp              | import
+        bourse analyse x --indic       | --indicators
+        bourse run --web.max-sock      | --web.max-sockets
+        bourse start all --cluster.min | --cluster.minimum
+        """)
+    void bashCompletesCommandsOptionsAndSettings(String typed, String completed, @TempDir Path folder)
+            throws IOException {
+        assertThat(run("completion")).isZero();
+        Path script = Files.writeString(folder.resolve("completion"), out.toString());
+
+        Program.Result result = Program.run("bash", "-c", """
+            source "$0"
+            COMP_LINE=$1 COMP_WORDS=($1)
+            COMP_CWORD=$((${#COMP_WORDS[@]} - 1))
+            _complete_bourse 2>/dev/null
+            echo ${COMPREPLY[0]}
+            """, script.toString(), typed);
+
+        assertThat(result.text()).isEqualTo(completed);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        statsu                  | 1 | 'statsu' is not a command, did you mean status?
+        launch                  | 1 | 'launch' is not a command, './bourse --help' lists them
+        start                   | 1 | start needs a group after it: all, demo, data, state,
+        start dta               | 1 | GROUP: 'dta' is not allowed, allowed are data, state,
+        start exchange --node=3 | 1 | '3' is not a node, there are 0, 1 and 2
+        start web --node=1      | 1 | --node is not allowed for web, only the exchange has nodes
+        start --web.port=1 all  | 1 | '--web.port=1' is not allowed before all, give it after it
+        start all --history=2   | 1 | --history: 2 is not allowed, allowed are 0 to 1 processes
+        start all --state.bar=x | 1 | --state.bar is not known, did you mean --state.bars?
+        run --feed              | 1 | --feed needs FILE after it, './bourse run --help' shows how
+        run --feed=/no/x        | 1 | the feed '/no/x' is no file that can be read, check its name
+        config                  | 1 | config needs one of these after it: export, get,
+        config set              | 1 | set needs KEY=VALUE after it, './bourse config set --help' shows how
+        config get --redis.x=1  | 1 | --redis.x is not known
+        engine put id           | 1 | put needs FILE after it
+        status --partitons      | 1 | '--partitons' is not an option of status, did you mean --partitions?
+        status now              | 1 | 'now' is one word too many, './bourse status --help' shows what is allowed
+        restore archive         | 1 | to restore a node, give its archive and a new directory, and no option
+        restore /no/x /no/y     | 1 | /no/x
+        analyse                 | 2 | analyse needs FILE after it, './bourse analyse --help' shows how
+        backtest x              | 2 | backtest needs --engine after it
+        sql x --format=xml      | 2 | --format: 'xml' is not allowed, allowed are table, csv, json, parquet
+        sql x --folder=/no/x    | 1 | there is no history in '/no/x'
+        match /no/x             | 1 | /no/x: No such file or directory
+        replay /no/x            | 1 | /no/x: No such file or directory
+        """)
+    void aMistakeIsOneLineOnStandardError(String arguments, int code, String beginning) {
+        assertThat(run(arguments)).isEqualTo(code);
+
+        assertThat(err.toString()).startsWith("bourse: " + beginning).hasLineCount(1);
+        assertThat(out.toString()).isEmpty();
+    }
+
+    private int run(String arguments) {
+        String[] words = arguments.split(" ");
+        return Bourse.commandLine(words)
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(err, true))
+                .execute(words);
+    }
+}
