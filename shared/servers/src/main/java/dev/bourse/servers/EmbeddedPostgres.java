@@ -3,6 +3,7 @@ package dev.bourse.servers;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.platform.process.Program;
+import dev.bourse.programs.Installer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,19 +31,23 @@ public final class EmbeddedPostgres implements AutoCloseable {
     private final Path folder;
     private final int port;
     private final String password;
+    private final Path postgres;
     private @Nullable ServerProcess server;
 
     private EmbeddedPostgres(Path folder, int port) {
         this.folder = folder.toAbsolutePath();
         this.port = port;
         this.password = ServerPassword.of(this.folder);
+        this.postgres = ServerPrograms.postgres(this.folder.resolve("data"));
     }
 
     /**
-     * A server that is not started yet. Its address is known already.
+     * A server that is not started yet. Its address is known already. PostgreSQL is installed now if it is missing.
      *
      * @param folder the data, the password and the log
      * @param port a free port
+     * @throws StartFailure if there is no PostgreSQL, or none of the version that has created the database in the
+     *     folder
      */
     public static EmbeddedPostgres at(Path folder, int port) {
         return new EmbeddedPostgres(folder, port);
@@ -59,7 +64,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         try {
             ServerPassword.write(PrivateFiles.folder(folder), password);
             if (!Files.exists(folder.resolve("data/PG_VERSION"))) {
-                create(folder);
+                create();
             }
         } catch (IOException failed) {
             throw new StartFailure("cannot create a database in " + folder + ": " + failed.getMessage(), failed);
@@ -107,6 +112,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
                         "max_connections=100",
                         "shared_buffers=64MB",
                         "wal_buffers=8MB",
+                        // Only some builds have a compiler for queries, and an unpacked one may not find it.
+                        "jit=off",
                         "fsync=on",
                         "synchronous_commit=on")
                 .forEach(option -> command.addAll(List.of("-c", option)));
@@ -114,10 +121,10 @@ public final class EmbeddedPostgres implements AutoCloseable {
         return server;
     }
 
-    private static void create(Path folder) throws IOException {
+    private void create() throws IOException {
         Path data = folder.resolve("data");
         PrivateFiles.folder(data);
-        if (isRoot()) {
+        if (Installer.isRoot()) {
             Files.setAttribute(data, "unix:uid", NOBODY);
             Files.setAttribute(data, "unix:gid", NOBODY);
         }
@@ -139,29 +146,18 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     private static void run(List<String> command) throws IOException {
-        List<String> words = new ArrayList<>(List.of("setpriv", "--pdeathsig", "INT"));
-        words.addAll(user());
-        words.addAll(command);
-        Program.Result result = Program.run(words.toArray(String[]::new));
+        Program.Result result = Program.run(ServerProcess.tiedToThisProcess(user(), command));
         if (result.code() != 0) {
             throw new IOException(result.text());
         }
     }
 
     private static List<String> user() {
-        return isRoot() ? AS_NOBODY : List.of();
+        return Installer.isRoot() ? AS_NOBODY : List.of();
     }
 
-    static boolean isRoot() {
-        try {
-            return Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
-        } catch (IOException unknown) {
-            return false;
-        }
-    }
-
-    private static String program(String name) {
-        return Programs.postgres().resolve("bin").resolve(name).toString();
+    private String program(String name) {
+        return postgres.resolveSibling(name).toString();
     }
 
     private static String data(Path folder) {

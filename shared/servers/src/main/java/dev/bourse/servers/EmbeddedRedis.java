@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Redis server on loopback, with its data in a folder. It appends each change to a file, which is forced to the disk
- * once a second. Blocks. Safe for all threads.
+ * A server of Redis or Valkey on loopback, with its data in a folder. It appends each change to a file, which is forced
+ * to the disk once a second. Blocks. Safe for all threads.
  */
 public final class EmbeddedRedis implements AutoCloseable {
     private final Path folder;
@@ -128,10 +128,12 @@ public final class EmbeddedRedis implements AutoCloseable {
                 // The next start reads the whole file.
                 "auto-aof-rewrite-min-size 4mb",
                 "save \"\"",
+                // By default, a master waits 5 s for further replicas.
+                "repl-diskless-sync-delay 0",
                 String.join("\n", options),
                 "");
         // The configuration has the password, so it goes through the standard input.
         return ServerProcess.start(
-                List.of(), List.of(Programs.redis().toString(), "-"), lines, folder.resolve("redis.log"));
+                List.of(), List.of(ServerPrograms.redis().toString(), "-"), lines, folder.resolve("redis.log"));
     }
 }

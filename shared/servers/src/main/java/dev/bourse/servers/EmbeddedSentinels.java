@@ -96,7 +96,7 @@ public final class EmbeddedSentinels implements AutoCloseable {
             PrivateFiles.create(configuration, configuration(port));
             sentinels.add(ServerProcess.start(
                     List.of(),
-                    List.of(Programs.redis().toString(), configuration.toString(), "--sentinel"),
+                    List.of(ServerPrograms.redis().toString(), configuration.toString(), "--sentinel"),
                     "",
                     folder.resolve("sentinel-" + port + ".log")));
         } catch (IOException failed) {

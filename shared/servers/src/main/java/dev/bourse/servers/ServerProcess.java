@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A server as a child process. The operating system ends it with this JVM, even after SIGKILL. On the command line is
- * no secret, because other users can see it.
+ * A server as a child process. It ends with this JVM, even after SIGKILL. On the command line is no secret, because
+ * other users can see it.
  */
 final class ServerProcess implements AutoCloseable {
     private static final long END_SECONDS = 10;
@@ -23,6 +23,19 @@ final class ServerProcess implements AutoCloseable {
     /** The system sends the signal when the thread that started the process ends, so this thread never ends. */
     private static final ExecutorService STARTER = Executors.newSingleThreadExecutor(
             task -> Thread.ofPlatform().daemon().name("start-servers").unstarted(task));
+
+    /** Ctrl-C signals all processes of the terminal. In its own session, the server stays until its clients end. */
+    private static final List<String> ON_LINUX = List.of("setsid", "setpriv", "--pdeathsig", "INT");
+    /**
+     * For systems without those tools: the shell becomes the server, and leaves behind a loop that watches this JVM.
+     */
+    static final List<String> ELSEWHERE = List.of("/bin/sh", "-c", """
+        ( (while kill -0 $$; do kill -0 $PPID || { kill -INT $$; exit; }; sleep 1; done) & ) >/dev/null 2>&1
+        exec "$@"
+        """, "sh");
+
+    private static final boolean HAS_LINUX_TOOLS =
+            Program.run(builder(ON_LINUX, List.of("true"))).code() == 0;
 
     private final Process process;
     private volatile boolean endedOnPurpose;
@@ -39,14 +52,11 @@ final class ServerProcess implements AutoCloseable {
      * @param log receives the output
      */
     static ServerProcess start(List<String> user, List<String> command, String input, Path log) {
-        // Ctrl-C signals all processes of the terminal. In its own session, the server stays until its clients end.
-        List<String> words = new ArrayList<>(List.of("setsid", "setpriv", "--pdeathsig", "INT"));
-        words.addAll(user);
-        words.addAll(command);
+        ProcessBuilder builder = tiedToThisProcess(user, command);
         try {
             return STARTER.submit(() -> {
-                        Process process = ChildProcess.start(new ProcessBuilder(words), log, line -> {})
-                                .process();
+                        Process process =
+                                ChildProcess.start(builder, log, line -> {}).process();
                         try (var in = process.outputWriter()) {
                             in.write(input);
                         }
@@ -59,6 +69,29 @@ final class ServerProcess implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new StartFailure("the start of " + command.getFirst() + " was interrupted", interrupted);
         }
+    }
+
+    /**
+     * A command that gets SIGINT when this JVM has ended.
+     *
+     * @param user as for {@link #start}
+     */
+    static ProcessBuilder tiedToThisProcess(List<String> user, List<String> command) {
+        if (!HAS_LINUX_TOOLS && !user.isEmpty()) {
+            throw new StartFailure("PostgreSQL does not run as root, and this system has no setpriv to change the user."
+                    + " Start Bourse as another user, or name a server in database.url");
+        }
+        List<String> prefix = new ArrayList<>(HAS_LINUX_TOOLS ? ON_LINUX : ELSEWHERE);
+        prefix.addAll(user);
+        return builder(prefix, command);
+    }
+
+    private static ProcessBuilder builder(List<String> prefix, List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(prefix));
+        builder.command().addAll(command);
+        // Both servers refuse to start with a locale that is not installed.
+        builder.environment().put("LC_ALL", "C");
+        return builder;
     }
 
     /** Whether a server of another process is still alive after some seconds. A server ends soon after its process. */
@@ -109,7 +142,8 @@ final class ServerProcess implements AutoCloseable {
         }
         try {
             // SIGINT: both servers then write their data and end without waiting for their clients.
-            Program.run("kill", "-INT", String.valueOf(process.pid()));
+            // The shell sends it, since a minimal Debian has no program kill.
+            Program.run("/bin/sh", "-c", "kill -INT " + process.pid());
             process.onExit().get(END_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException stuck) {
             kill();

@@ -2,6 +2,8 @@ package dev.bourse.chaos;
 
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.Program;
+import dev.bourse.programs.Installer;
+import dev.bourse.programs.Programs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -44,18 +46,20 @@ final class CppSeller implements FixTrader {
 
     /** The reason why the client cannot be built on this machine. */
     static Optional<String> impossible() {
-        return Program.run("g++", "-E", "-include", "quickfix/FixFieldNumbers.h", "-x", "c++", "/dev/null")
-                                .code()
-                        == 0
+        return compiler().isPresent()
                 ? Optional.empty()
                 : Optional.of("the C++ client needs g++ and QuickFIX, on Debian: apt-get install g++ libquickfix-dev");
+    }
+
+    private static Optional<Path> compiler() {
+        return Installer.ofThisUser(note -> {}).find(Programs.QUICKFIX);
     }
 
     /** Compiles the client. The headers of QuickFIX 1.15 allow no standard after C++14. */
     static Path build(Path folder) throws IOException {
         Path program = folder.resolve("fix-client");
         Program.runOrThrow(
-                "g++",
+                compiler().orElseThrow().toString(),
                 "-std=c++14",
                 "-w",
                 extract("fix-client.cpp", folder).toString(),

@@ -171,6 +171,9 @@ final class ArchitectureRules {
         return noClasses()
                 .that()
                 .doNotHaveFullyQualifiedName(root + ".platform.process.ChildProcess")
+                .and()
+                // The installer runs before the platform is built.
+                .doNotHaveFullyQualifiedName(root + ".programs.Subprocess")
                 .should(accessTargetWhere(ForbiddenCalls.START_A_PROCESS))
                 .because("all child processes start in one way");
     }

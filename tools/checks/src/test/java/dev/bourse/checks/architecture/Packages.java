@@ -35,6 +35,7 @@ final class Packages {
             "tables",
             // Starts other servers as child processes.
             "servers",
+            "programs",
             // Sockets, files, the cluster and the process itself.
             "platform.bus",
             "platform.cache",

@@ -2,6 +2,8 @@ package dev.bourse.checks.manifest;
 
 import dev.bourse.checks.Repository;
 import dev.bourse.platform.process.Program;
+import dev.bourse.programs.Installer;
+import dev.bourse.programs.Programs;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.yaml.snakeyaml.Yaml;
 
@@ -19,6 +22,9 @@ final class Manifests {
 
     private static final Map<String, String> RENDERED = new ConcurrentHashMap<>();
 
+    private static final Optional<Path> KUBECTL =
+            Installer.ofThisUser(note -> {}).find(Programs.KUBECTL);
+
     private Manifests() {}
 
     static Path folder() {
@@ -27,8 +33,7 @@ final class Manifests {
 
     /** Whether kubectl with {@code kustomize} is installed. */
     static boolean canRender() {
-        return folder().toFile().isDirectory()
-                && Program.run("kubectl", "kustomize", "--help").code() == 0;
+        return KUBECTL.isPresent();
     }
 
     /** An overlay as it would be applied. The result is cached, because rendering takes a second. */
@@ -38,7 +43,7 @@ final class Manifests {
 
     private static String text(String overlay) {
         return Program.runOrThrow(
-                "kubectl",
+                KUBECTL.orElseThrow().toString(),
                 "kustomize",
                 folder().resolve("overlays").resolve(overlay).toString());
     }

@@ -1,34 +1,29 @@
 package dev.bourse.checks.manifest;
 
-import dev.bourse.checks.Repository;
 import dev.bourse.platform.process.Program;
-import java.nio.file.Files;
+import dev.bourse.programs.Installer;
+import dev.bourse.programs.Programs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
-/** The tool of Prometheus for rules. It comes from {@code ./bourse test} or from the PATH. */
+/** The tool of Prometheus for rules. {@code ./bourse test} installs it. */
 final class Promtool {
+    private static final Optional<Path> PROGRAM =
+            Installer.ofThisUser(note -> {}).find(Programs.PROMTOOL);
+
     private Promtool() {}
 
     static boolean isInstalled() {
-        return find() != null;
+        return PROGRAM.isPresent();
     }
 
     /** Runs promtool. Returns its output, or an empty text if it succeeds. */
     static String run(String... arguments) {
-        List<String> command = new ArrayList<>(List.of(String.valueOf(find())));
+        List<String> command = new ArrayList<>(List.of(PROGRAM.orElseThrow().toString()));
         command.addAll(List.of(arguments));
         Program.Result result = Program.run(command.toArray(String[]::new));
         return result.code() == 0 ? "" : result.text();
-    }
-
-    private static @Nullable Path find() {
-        Stream<Path> places = Stream.concat(
-                Stream.of(Repository.root().resolve("target/tools/promtool")),
-                Stream.of(System.getenv("PATH").split(":")).map(folder -> Path.of(folder, "promtool")));
-        return places.filter(Files::isExecutable).findFirst().orElse(null);
     }
 }

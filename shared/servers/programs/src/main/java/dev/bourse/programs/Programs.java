@@ -1,0 +1,73 @@
+package dev.bourse.programs;
+
+/** The programs of other makers that Bourse and its tests use. */
+public final class Programs {
+    /** The server {@code postgres}. The other programs of PostgreSQL, such as {@code initdb}, are in its folder. */
+    public static final ExternalProgram POSTGRES = ExternalProgram.named(
+                    "postgresql", "PostgreSQL 15 or newer", "postgres")
+            .alsoIn(
+                    "/usr/lib/postgresql/*/bin",
+                    "/usr/pgsql-*/bin",
+                    "/opt/homebrew/opt/postgresql*/bin",
+                    "/usr/local/opt/postgresql*/bin",
+                    "/Applications/Postgres.app/Contents/Versions/*/bin")
+            .answering("\\(PostgreSQL\\) (1[5-9]|[2-9]\\d)", "--version")
+            // The package postgresql is empty. It depends on the one version that this release of Debian has.
+            .fromDebian("?and(?name(^postgresql-[0-9]+$),?reverse-depends(?exact-name(postgresql)))")
+            .fromConda("postgresql")
+            .fromHomebrew("postgresql@18");
+
+    /** The server of Redis or Valkey. Before version 7, a client without the password could exhaust its memory. */
+    public static final ExternalProgram REDIS = ExternalProgram.named(
+                    "redis", "Redis 7 or newer, or Valkey", "redis-server", "valkey-server")
+            .answering(" v=([7-9]|\\d\\d)\\.", "--version")
+            .fromDebian("redis-server", "redis-tools")
+            .fromConda("valkey-server")
+            .fromHomebrew("valkey");
+
+    /** A browser for the tests of the page. The headless shell needs half the processor time of a whole Chromium. */
+    public static final ExternalProgram CHROMIUM = ExternalProgram.named(
+                    "chromium",
+                    "Chromium",
+                    "chromium-headless-shell",
+                    "chromium",
+                    "chromium-browser",
+                    "google-chrome",
+                    "Google Chrome")
+            .alsoIn("/usr/lib/chromium", "/Applications/Google Chrome.app/Contents/MacOS")
+            .fromDebian("chromium-headless-shell", "chromium-common", "fonts-dejavu-core")
+            .fromHomebrew("--cask", "google-chrome");
+
+    /** The tool of Prometheus that checks metrics and evaluates alerts. */
+    public static final ExternalProgram PROMTOOL = ExternalProgram.named("promtool", "promtool", "promtool")
+            .fromDebian("?exact-name(prometheus)", "?exact-name(promtool)")
+            .fromConda("prometheus")
+            .fromHomebrew("prometheus");
+
+    /** A Python that runs the examples of the documents and builds the client's wheel. Debian has no pyarrow. */
+    public static final ExternalProgram PANDAS = ExternalProgram.named(
+                    "pandas", "Python with pandas, pyarrow, pip and flit-core", "python3")
+            .answering("", "-c", "import pandas, pyarrow, pip, flit_core")
+            .fromConda("pandas", "pyarrow", "pip", "flit-core");
+
+    /** The machine's C++ compiler, set up to find QuickFIX, the engine of the second FIX client of the tests. */
+    public static final ExternalProgram QUICKFIX = ExternalProgram.named("quickfix", "g++ with QuickFIX", "g++")
+            .answering("", "-fsyntax-only", "-include", "quickfix/FixFieldNumbers.h", "-x", "c++", "/dev/null")
+            .fromDebian("libquickfix-dev");
+
+    /** The client of Kubernetes, which builds the overlays. */
+    public static final ExternalProgram KUBECTL = ExternalProgram.named("kubectl", "kubectl", "kubectl")
+            .answering("Kustomize Version: v([5-9]|\\d\\d)", "version", "--client")
+            .fromConda("kubernetes-client")
+            .fromHomebrew("kubernetes-cli");
+
+    /** Docker Compose, which validates a compose file without an engine. */
+    public static final ExternalProgram COMPOSE = ExternalProgram.named("compose", "Docker Compose", "docker-compose")
+            .alsoIn("/usr/libexec/docker/cli-plugins")
+            // The first version, in Python, spells its name with a hyphen.
+            .answering("Docker Compose", "version")
+            .fromConda("docker-compose")
+            .fromHomebrew("docker-compose");
+
+    private Programs() {}
+}

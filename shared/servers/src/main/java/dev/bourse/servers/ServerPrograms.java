@@ -1,0 +1,97 @@
+package dev.bourse.servers;
+
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.process.Program;
+import dev.bourse.programs.ExternalProgram;
+import dev.bourse.programs.Installer;
+import dev.bourse.programs.MissingProgramException;
+import dev.bourse.programs.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.LoggerFactory;
+
+/** Chooses the programs of the servers, and installs them if the machine has none. Blocks. Safe for all threads. */
+final class ServerPrograms {
+    private static final String VARIABLE = "BOURSE_POSTGRES";
+    private static final Pattern MAJOR_VERSION = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
+    /** The servers start before logging is configured, when only warnings reach the terminal. */
+    private static final Installer INSTALLER = Installer.ofThisUser(LoggerFactory.getLogger(Installer.class)::warn);
+
+    private static final Map<ExternalProgram, Path> PROVIDED = new ConcurrentHashMap<>();
+
+    private ServerPrograms() {}
+
+    static Path redis() {
+        return provide(Programs.REDIS, "redis.url");
+    }
+
+    /**
+     * The program {@code postgres} for a data folder. PostgreSQL records its major version there, and no other one can
+     * read the files.
+     *
+     * @throws StartFailure with the ways out, if this machine has only other versions
+     */
+    static Path postgres(Path data) {
+        List<Path> named = namedPostgres();
+        Path best = named.isEmpty() ? provide(Programs.POSTGRES, "database.url") : named.getFirst();
+        Path record = data.resolve("PG_VERSION");
+        if (!Files.exists(record)) {
+            return best;
+        }
+        String needed = read(record);
+        return (named.isEmpty() ? INSTALLER.findAll(Programs.POSTGRES) : named.stream())
+                .filter(program -> majorVersion(program).equals(needed))
+                .findFirst()
+                .orElseThrow(() -> otherVersion(data, needed, best));
+    }
+
+    private static StartFailure otherVersion(Path data, String needed, Path program) {
+        return new StartFailure(("the database in %1$s is of PostgreSQL %2$s, and %3$s is of version %4$s, which cannot"
+                        + " read it. To keep the data, install version %2$s, for example with 'conda create --prefix"
+                        + " FOLDER --channel conda-forge postgresql=%2$s', and set %5$s=FOLDER, or convert the database"
+                        + " with pg_upgrade. To begin with an empty exchange, start Bourse in another folder")
+                .formatted(data, needed, program, majorVersion(program), VARIABLE));
+    }
+
+    /** The program that the environment names, or none. */
+    private static List<Path> namedPostgres() {
+        String folder = System.getenv().getOrDefault(VARIABLE, "");
+        if (folder.isBlank()) {
+            return List.of();
+        }
+        Path program = Path.of(folder, "bin", "postgres").toAbsolutePath();
+        if (!Programs.POSTGRES.check().test(program)) {
+            throw new StartFailure(VARIABLE + ": '" + folder + "' is not allowed, allowed is a folder with bin/postgres"
+                    + " of " + Programs.POSTGRES.title());
+        }
+        return List.of(program);
+    }
+
+    private static Path provide(ExternalProgram program, String setting) {
+        try {
+            return PROVIDED.computeIfAbsent(program, INSTALLER::provide);
+        } catch (MissingProgramException missing) {
+            throw new StartFailure(setting + " names no server, and " + missing.getMessage(), missing);
+        }
+    }
+
+    private static String majorVersion(Path postgres) {
+        Matcher version = MAJOR_VERSION.matcher(
+                Program.run(postgres.toString(), "--version").text());
+        return version.find() ? version.group(1) : "unknown";
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file).strip();
+        } catch (IOException unreadable) {
+            throw new StartFailure("cannot read " + file + ": " + unreadable.getMessage(), unreadable);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package dev.bourse.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The servers are programs of the machine, which can change between two starts. */
+class ServerProgramsTest {
+    @Test
+    void aDatabaseOfAnotherVersionIsRefusedWithTheWayOut(@TempDir Path folder) throws IOException {
+        EmbeddedPostgres.at(folder, FreePorts.tcp()).start().close();
+        Path record = folder.resolve("data/PG_VERSION");
+        String created = Files.readString(record).strip();
+        assertThat(EmbeddedPostgres.at(folder, FreePorts.tcp())).isNotNull();
+
+        Files.writeString(record, "14\n");
+
+        assertThatThrownBy(() -> EmbeddedPostgres.at(folder, FreePorts.tcp()))
+                .isInstanceOf(StartFailure.class)
+                .hasMessageContainingAll(
+                        "is of PostgreSQL 14", "is of version " + created, "postgresql=14", "BOURSE_POSTGRES");
+    }
+
+    @Test
+    void withoutTheToolsOfLinuxAServerStillEndsWhenItsParentIsKilled(@TempDir Path folder) throws Exception {
+        // The server says that it runs, and notes the signal. Its parent is a shell that waits for it.
+        String server = "trap 'echo interrupted >\"$0\"; exit' INT; echo $$; while :; do sleep 1; done";
+        List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "\"$@\"; exit", "parent"));
+        command.addAll(ServerProcess.ELSEWHERE);
+        command.addAll(List.of("/bin/sh", "-c", server, folder.resolve("signal").toString()));
+        Process parent = ChildProcess.withoutLog(new ProcessBuilder(command));
+        ProcessHandle child = ProcessHandle.of(
+                        Long.parseLong(parent.inputReader().readLine()))
+                .orElseThrow();
+        try {
+            parent.destroyForcibly().waitFor(1, TimeUnit.MINUTES);
+
+            Eventually.equal(true, () -> Files.exists(folder.resolve("signal")));
+        } finally {
+            child.destroyForcibly();
+        }
+    }
+}
