@@ -27,14 +27,24 @@ public final class ByteSnapshot extends Snapshot {
         return new ByteSnapshot(true, bytes, order);
     }
 
-    /** Saves the version of a format in one byte. A loaded one must be equal to it. */
-    public void version(String name, byte expected) {
-        ByteBuffer next = room(name, 1);
-        if (!isLoading()) {
-            next.put(expected);
-        } else if (next.get() != expected) {
-            throw new SnapshotException(name + " is " + next.get(next.position() - 1) + ", it must be " + expected);
+    /** Returns the version of a format in one byte, followed by a value in big-endian order. */
+    public static byte[] save(String name, byte version, Object value) {
+        ByteSnapshot snapshot = saving(ByteOrder.BIG_ENDIAN);
+        snapshot.bytes.put(version);
+        snapshot.value(name, value);
+        return snapshot.toByteArray();
+    }
+
+    /** Loads the result of {@link #save}, which must have this version. */
+    public static <T> T load(String name, byte version, Class<T> type, byte[] bytes) {
+        ByteSnapshot snapshot = loading(bytes, ByteOrder.BIG_ENDIAN);
+        byte found = snapshot.room(name, 1).get();
+        if (found != version) {
+            throw new SnapshotException("the version of " + name + " is " + found + ", it must be " + version);
         }
+        T value = snapshot.value(name, type, null);
+        snapshot.finish();
+        return value;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.bourse.platform.log;
 
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
+import dev.bourse.market.snapshot.ByteSnapshot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,20 +145,10 @@ public final class PartitionLog {
 
     /** The whole log, to move it to another process. */
     public byte[] toBytes() {
-        int size = 1 + 3 * Long.BYTES + 3 * Integer.BYTES + mark.bytes().length + note.length;
-        for (LogEntry entry : entries) {
-            size += 2 * Integer.BYTES + entry.batch().length + entry.note().length;
-        }
-        ByteBuffer out = ByteBuffer.allocate(size);
-        out.put(VERSION).putLong(epoch).putLong(last).putLong(mark.sequence());
-        put(out, mark.bytes());
-        put(out, note);
-        out.putInt(entries.size());
-        entries.forEach(entry -> {
-            put(out, entry.batch());
-            put(out, entry.note());
-        });
-        return out.array();
+        List<Batch> batches = entries.stream()
+                .map(entry -> new Batch(entry.batch(), entry.note()))
+                .toList();
+        return ByteSnapshot.save("the log", VERSION, new Saved(epoch, last, mark, note, batches));
     }
 
     /**
@@ -168,36 +157,22 @@ public final class PartitionLog {
      * @throws IllegalArgumentException if the bytes have another version or are damaged
      */
     public static PartitionLog of(byte[] written) {
-        ByteBuffer in = ByteBuffer.wrap(written);
-        try {
-            byte version = in.get();
-            if (version != VERSION) {
-                throw new IllegalArgumentException("log version " + version + " is not known, known is " + VERSION);
-            }
-            PartitionLog log = new PartitionLog();
-            log.epoch = in.getLong();
-            log.last = in.getLong();
-            log.mark = new LogMark(in.getLong(), get(in));
-            log.note = get(in);
-            int count = in.getInt();
-            for (int i = 0; i < count; i++) {
-                LogEntry entry = new LogEntry(log.last - count + 1 + i, get(in), get(in));
-                log.entries.add(entry);
-                log.bytes += entry.bytes();
-            }
-            return log;
-        } catch (BufferUnderflowException | NegativeArraySizeException truncated) {
-            throw new IllegalArgumentException("a log of " + written.length + " bytes is cut short", truncated);
+        Saved saved = ByteSnapshot.load("the log", VERSION, Saved.class, written);
+        PartitionLog log = new PartitionLog();
+        log.epoch = saved.epoch();
+        log.last = saved.last() - saved.batches().size();
+        log.mark = saved.mark();
+        log.note = saved.note();
+        for (Batch batch : saved.batches()) {
+            log.entries.add(new LogEntry(++log.last, batch.bytes(), batch.note()));
+            log.bytes += log.entries.getLast().bytes();
         }
+        return log;
     }
 
-    private static void put(ByteBuffer out, byte[] value) {
-        out.putInt(value.length).put(value);
-    }
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    private record Saved(long epoch, long last, LogMark mark, byte[] note, List<Batch> batches) {}
 
-    private static byte[] get(ByteBuffer in) {
-        byte[] value = new byte[in.getInt()];
-        in.get(value);
-        return value;
-    }
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    private record Batch(byte[] bytes, byte[] note) {}
 }

@@ -138,9 +138,9 @@ class PartitionLogTest {
         log.append(EPOCH, entries(1, 2), PLENTY, REFUSE);
         byte[] bytes = log.toBytes();
         assertThatThrownBy(() -> PartitionLog.of(Arrays.copyOf(bytes, bytes.length - 1)))
-                .hasMessage("a log of " + (bytes.length - 1) + " bytes is cut short");
+                .hasMessage("the snapshot of " + (bytes.length - 1) + " bytes is truncated in note");
         bytes[0] = 9;
-        assertThatThrownBy(() -> PartitionLog.of(bytes)).hasMessage("log version 9 is not known, known is 1");
+        assertThatThrownBy(() -> PartitionLog.of(bytes)).hasMessage("the version of the log is 9, it must be 1");
     }
 
     /** Two writers, the first of which is outdated. Answers are lost and calls are repeated. */

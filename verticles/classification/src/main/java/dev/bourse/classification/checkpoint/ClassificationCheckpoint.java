@@ -2,9 +2,9 @@ package dev.bourse.classification.checkpoint;
 
 import dev.bourse.classification.partition.ClassificationPartition;
 import dev.bourse.classification.partition.RegistryClasses;
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import dev.bourse.market.snapshot.ByteSnapshot;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -98,36 +98,11 @@ public record ClassificationCheckpoint(
         return all;
     }
 
-    /**
-     * The checkpoint as bytes: magic number, version, watermark, engines, each instrument with its classes, the last
-     * batch of signals, and the engines of the registry. Older processes neither write nor read the last two fields.
-     */
+    /** The checkpoint as bytes. */
     public byte[] bytes() {
-        byte[] section = RegistrySection.write(registry);
-        int size = 2 * Integer.BYTES + Long.BYTES + 2 * Integer.BYTES;
-        for (EngineIdentity engine : engines) {
-            size += 3 * Integer.BYTES
-                    + utf8(engine.id()).length
-                    + utf8(engine.version()).length
-                    + utf8(engine.checksum()).length;
-        }
-        size += classes.size() * (1 + engines.size()) * Integer.BYTES + Long.BYTES + section.length;
-        ByteBuffer out = ByteBuffer.allocate(size);
-        out.putInt(MAGIC).putInt(VERSION).putLong(watermark).putInt(engines.size());
-        for (EngineIdentity engine : engines) {
-            putText(out, engine.id());
-            putText(out, engine.version());
-            putText(out, engine.checksum());
-        }
-        out.putInt(classes.size());
-        classes.forEach((id, own) -> {
-            out.putInt(id);
-            for (int signalClass : own) {
-                out.putInt(signalClass);
-            }
-        });
-        out.putLong(signals).put(section);
-        return out.array();
+        ByteSnapshot snapshot = ByteSnapshot.saving(ByteOrder.BIG_ENDIAN);
+        transfer(snapshot);
+        return snapshot.toByteArray();
     }
 
     /**
@@ -136,51 +111,28 @@ public record ClassificationCheckpoint(
      * @throws IllegalArgumentException if the bytes are damaged or have another version
      */
     public static ClassificationCheckpoint of(byte[] written) {
-        ByteBuffer in = ByteBuffer.wrap(written);
-        try {
-            if (in.getInt() != MAGIC) {
-                throw new IllegalArgumentException("the bytes are no checkpoint of classes");
-            }
-            int version = in.getInt();
-            if (version != VERSION) {
-                throw new IllegalArgumentException(
-                        "checkpoint version " + version + " is not known, known is " + VERSION);
-            }
-            long watermark = in.getLong();
-            EngineIdentity[] engines = new EngineIdentity[in.getInt()];
-            for (int i = 0; i < engines.length; i++) {
-                engines[i] = new EngineIdentity(getText(in), getText(in), getText(in));
-            }
-            Map<Integer, int[]> classes = new TreeMap<>();
-            int count = in.getInt();
-            for (int i = 0; i < count; i++) {
-                int id = in.getInt();
-                int[] own = new int[engines.length];
-                for (int engine = 0; engine < own.length; engine++) {
-                    own[engine] = in.getInt();
-                }
-                classes.put(id, own);
-            }
-            long signals = in.hasRemaining() ? in.getLong() : 0;
-            return new ClassificationCheckpoint(
-                    watermark, List.of(engines), classes, signals, RegistrySection.read(in));
-        } catch (BufferUnderflowException | NegativeArraySizeException truncated) {
-            throw new IllegalArgumentException("a checkpoint of " + written.length + " bytes is truncated", truncated);
-        }
+        return NONE.transfer(ByteSnapshot.loading(written, ByteOrder.BIG_ENDIAN));
     }
 
-    private static byte[] utf8(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static void putText(ByteBuffer out, String text) {
-        byte[] bytes = utf8(text);
-        out.putInt(bytes.length).put(bytes);
-    }
-
-    private static String getText(ByteBuffer in) {
-        byte[] bytes = new byte[in.getInt()];
-        in.get(bytes);
-        return new String(bytes, StandardCharsets.UTF_8);
+    /** Older processes neither write nor read the last two fields. */
+    private ClassificationCheckpoint transfer(ByteSnapshot snapshot) {
+        snapshot.expect("the magic number of a checkpoint of classes", MAGIC);
+        snapshot.expect("the version of the checkpoint", VERSION);
+        long until = snapshot.number("watermark", watermark);
+        List<EngineIdentity> identities = new ArrayList<>(engines);
+        snapshot.values("engines", engines, EngineIdentity.class, identities::add);
+        Map<Integer, int[]> byInstrument = snapshot.isLoading() ? new TreeMap<>() : classes;
+        snapshot.objects(
+                "classes",
+                byInstrument,
+                int.class,
+                id -> new int[identities.size()],
+                own -> snapshot.integers("class", own, 0, own.length));
+        return new ClassificationCheckpoint(
+                until,
+                identities,
+                byInstrument,
+                snapshot.hasMore(true) ? snapshot.number("signals", signals) : 0,
+                snapshot.hasMore(!registry.engines().isEmpty()) ? snapshot.value("registry", registry) : registry);
     }
 }

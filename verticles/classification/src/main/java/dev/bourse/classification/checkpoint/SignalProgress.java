@@ -1,7 +1,6 @@
 package dev.bourse.classification.checkpoint;
 
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
+import dev.bourse.market.snapshot.ByteSnapshot;
 
 /**
  * The last batches of states whose signals are all in the log. It is stored with each batch of signals. A new owner
@@ -17,13 +16,9 @@ public record SignalProgress(long cheap, long heavy) {
     /** The progress of a log without signals. */
     public static final SignalProgress NONE = new SignalProgress(0, 0);
 
-    /** The progress as bytes: the version, then both numbers. */
+    /** The binary form: the version, then the components. */
     public byte[] bytes() {
-        return ByteBuffer.allocate(1 + 2 * Long.BYTES)
-                .put(VERSION)
-                .putLong(cheap)
-                .putLong(heavy)
-                .array();
+        return ByteSnapshot.save("the signal progress", VERSION, this);
     }
 
     /**
@@ -32,20 +27,8 @@ public record SignalProgress(long cheap, long heavy) {
      * @throws IllegalArgumentException if the bytes are truncated or have another version
      */
     public static SignalProgress of(byte[] written) {
-        if (written.length == 0) {
-            return NONE;
-        }
-        ByteBuffer in = ByteBuffer.wrap(written);
-        byte version = in.get();
-        if (version != VERSION) {
-            throw new IllegalArgumentException(
-                    "signal progress version " + version + " is not known, known is " + VERSION);
-        }
-        try {
-            return new SignalProgress(in.getLong(), in.getLong());
-        } catch (BufferUnderflowException truncated) {
-            throw new IllegalArgumentException(
-                    "a signal progress of " + written.length + " bytes is truncated", truncated);
-        }
+        return written.length == 0
+                ? NONE
+                : ByteSnapshot.load("the signal progress", VERSION, SignalProgress.class, written);
     }
 }

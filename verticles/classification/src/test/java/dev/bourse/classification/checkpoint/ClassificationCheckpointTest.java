@@ -78,13 +78,13 @@ class ClassificationCheckpointTest {
         byte[] later = CHECKPOINT.bytes();
         later[7] = 9;
         assertThatThrownBy(() -> ClassificationCheckpoint.of(later))
-                .hasMessage("checkpoint version 9 is not known, known is 1");
+                .hasMessage("the version of the checkpoint is 9, it must be 1");
         byte[] cut = Arrays.copyOf(CHECKPOINT.bytes(), 40);
         assertThatThrownBy(() -> ClassificationCheckpoint.of(cut))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("a checkpoint of 40 bytes is truncated");
+                .hasMessageStartingWith("the snapshot of 40 bytes is truncated");
         assertThatThrownBy(() -> ClassificationCheckpoint.of(new byte[16]))
-                .hasMessage("the bytes are no checkpoint of classes");
+                .hasMessageStartingWith("the magic number of a checkpoint of classes is ");
     }
 
     @Test
@@ -95,9 +95,9 @@ class ClassificationCheckpointTest {
                 .isEqualTo(progress);
         assertThat(SignalProgress.of(new byte[0])).isEqualTo(SignalProgress.NONE);
         assertThatThrownBy(() -> SignalProgress.of(new byte[] {2, 0}))
-                .hasMessage("signal progress version 2 is not known, known is 1");
+                .hasMessage("the version of the signal progress is 2, it must be 1");
         assertThatThrownBy(() -> SignalProgress.of(new byte[] {1, 0}))
-                .hasMessage("a signal progress of 2 bytes is truncated");
+                .hasMessage("the snapshot of 2 bytes is truncated in cheap");
     }
 
     private static Map<Integer, List<Integer>> words(Map<Integer, int[]> classes) {

@@ -1,7 +1,6 @@
 package dev.bourse.data.resume;
 
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
+import dev.bourse.market.snapshot.ByteSnapshot;
 import java.util.Arrays;
 
 /**
@@ -15,12 +14,9 @@ public record PartitionMark(long[] sequences) {
     /** Version of the binary form. Others are not supported. */
     public static final byte VERSION = 1;
 
-    /** The binary form: version, number of sequences, sequences. */
+    /** The binary form: the version, then the components. */
     public byte[] toBytes() {
-        ByteBuffer out = ByteBuffer.allocate(1 + Integer.BYTES + sequences.length * Long.BYTES);
-        out.put(VERSION).putInt(sequences.length);
-        out.asLongBuffer().put(sequences);
-        return out.array();
+        return ByteSnapshot.save("the mark", VERSION, this);
     }
 
     /**
@@ -29,26 +25,9 @@ public record PartitionMark(long[] sequences) {
      * @throws IllegalArgumentException if the bytes have another version or are damaged
      */
     public static PartitionMark of(byte[] written) {
-        if (written.length == 0) {
-            return new PartitionMark(new long[0]);
-        }
-        ByteBuffer in = ByteBuffer.wrap(written);
-        byte version = in.get();
-        if (version != VERSION) {
-            throw new IllegalArgumentException("mark version " + version + " is not known, known is " + VERSION);
-        }
-        try {
-            int count = in.getInt();
-            if (count < 0 || in.remaining() != (long) count * Long.BYTES) {
-                throw new IllegalArgumentException(
-                        "a mark of " + written.length + " bytes does not hold " + count + " sequences");
-            }
-            long[] sequences = new long[count];
-            in.asLongBuffer().get(sequences);
-            return new PartitionMark(sequences);
-        } catch (BufferUnderflowException cut) {
-            throw new IllegalArgumentException("a mark of " + written.length + " bytes is cut short", cut);
-        }
+        return written.length == 0
+                ? new PartitionMark(new long[0])
+                : ByteSnapshot.load("the mark", VERSION, PartitionMark.class, written);
     }
 
     @Override

@@ -97,14 +97,14 @@ final class PartitionRecoveryTest {
         assertThatThrownBy(() -> PartitionNote.of(new byte[] {2, 0}))
                 .hasMessage("note version 2 is not known, known is 1");
         assertThatThrownBy(() -> PartitionMark.of(new byte[] {9}))
-                .hasMessage("mark version 9 is not known, known is 1");
+                .hasMessage("the version of the mark is 9, it must be 1");
         byte[] whole = bytes(NOTE_1);
         for (int length = 1; length < whole.length; length++) {
             byte[] cut = Arrays.copyOf(whole, length);
             assertThatThrownBy(() -> PartitionNote.of(cut)).hasMessageContaining("is cut short");
         }
         assertThatThrownBy(() -> PartitionMark.of(Arrays.copyOf(bytes(MARK_1), 12)))
-                .hasMessage("a mark of 12 bytes does not hold 2 sequences");
+                .hasMessage("the snapshot of 12 bytes is truncated in sequences");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.bourse.marketdata.candle;
 
+import dev.bourse.market.arithmetic.WideSum;
 import java.math.BigInteger;
 
 /**
@@ -28,6 +29,8 @@ public record Candle(long start, Prices prices, long volume, long turnoverHigh, 
 
     /** The exact turnover in ticks x lots. */
     public BigInteger turnover() {
-        return Sum128.value(turnoverHigh, turnoverLow);
+        WideSum sum = new WideSum();
+        sum.set(turnoverHigh, turnoverLow);
+        return sum.value();
     }
 }

@@ -1,5 +1,6 @@
 package dev.bourse.marketdata.candle;
 
+import dev.bourse.market.arithmetic.WideSum;
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.snapshot.Snapshot;
@@ -26,7 +27,7 @@ public final class CandleRing {
     private final long[] fields;
     private final int capacity;
     private final TradingCalendar calendar;
-    private final Sum128 sum = new Sum128();
+    private final WideSum sum = new WideSum();
     /** Candles started so far. */
     private long started;
 
@@ -101,8 +102,8 @@ public final class CandleRing {
         fields[at + TRADES]++;
         sum.set(fields[at + TURNOVER_HIGH], fields[at + TURNOVER_LOW]);
         sum.addProduct(price, quantity);
-        fields[at + TURNOVER_HIGH] = sum.high();
-        fields[at + TURNOVER_LOW] = sum.low();
+        fields[at + TURNOVER_HIGH] = sum.upperHalf();
+        fields[at + TURNOVER_LOW] = sum.longValue();
     }
 
     /** The number of candles in the ring. */

@@ -1,7 +1,7 @@
 package dev.bourse.marketdata.trade;
 
+import dev.bourse.market.arithmetic.WideSum;
 import dev.bourse.market.snapshot.Snapshot;
-import dev.bourse.marketdata.candle.Sum128;
 import java.math.BigInteger;
 
 /** Exact statistics of the trades since the last end of a trading day. One thread. */
@@ -13,7 +13,7 @@ public final class DayStatistics {
     private long previousClose;
     private long volume;
     private long trades;
-    private final Sum128 turnover = new Sum128();
+    private final WideSum turnover = new WideSum();
 
     /**
      * The statistics at one moment.
@@ -68,7 +68,8 @@ public final class DayStatistics {
         previousClose = snapshot.number("previous close", previousClose);
         volume = snapshot.number("volume", volume);
         trades = snapshot.number("trades", trades);
-        turnover.set(snapshot.number("turnover", turnover.high()), snapshot.number("turnover", turnover.low()));
+        turnover.set(
+                snapshot.number("turnover", turnover.upperHalf()), snapshot.number("turnover", turnover.longValue()));
     }
 
     /** Sets the last price, if nothing else is known. */
@@ -78,7 +79,6 @@ public final class DayStatistics {
 
     /** An immutable copy of the statistics. */
     public Day copy() {
-        BigInteger sum = Sum128.value(turnover.high(), turnover.low());
-        return new Day(open, high, low, last, previousClose, volume, sum, trades);
+        return new Day(open, high, low, last, previousClose, volume, turnover.value(), trades);
     }
 }

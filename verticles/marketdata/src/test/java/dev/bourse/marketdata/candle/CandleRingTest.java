@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.calendar.TradingCalendar;
-import java.math.BigInteger;
 import java.time.Instant;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
@@ -52,21 +51,6 @@ class CandleRingTest {
             assertThat(end).isGreaterThan(time);
             assertThat(period.startOf(UTC, end)).isEqualTo(end);
             assertThat(period.startOf(UTC, end - 1)).isEqualTo(start);
-        }
-    }
-
-    @Property
-    @Label("A sum of products is exact beyond 64 bits")
-    void sum(@ForAll long one, @ForAll long other, @ForAll @LongRange(min = 0, max = 20) long times) {
-        Sum128 sum = new Sum128();
-        for (int i = 0; i < times; i++) {
-            sum.addProduct(one, other);
-        }
-        BigInteger expected =
-                BigInteger.valueOf(one).multiply(BigInteger.valueOf(other)).multiply(BigInteger.valueOf(times));
-        BigInteger range = BigInteger.ONE.shiftLeft(127);
-        if (expected.abs().compareTo(range) < 0) {
-            assertThat(Sum128.value(sum.high(), sum.low())).isEqualTo(expected);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.bourse.reporting.live;
 
+import dev.bourse.market.arithmetic.WideSum;
 import dev.bourse.market.snapshot.Snapshot;
 import java.math.BigInteger;
 
@@ -12,10 +13,10 @@ final class ReplicaInstrument {
     private final long lotBaseUnits;
     private final long tickQuoteUnits;
     private final PriceRange range = new PriceRange();
-    private final ExactSum turnover = new ExactSum();
-    private final ExactSum turnoverOfDay = new ExactSum();
-    private final ExactSum lots = new ExactSum();
-    private final ExactSum lotsOfDay = new ExactSum();
+    private final WideSum turnover = new WideSum();
+    private final WideSum turnoverOfDay = new WideSum();
+    private final WideSum lots = new WideSum();
+    private final WideSum lotsOfDay = new WideSum();
     private long trades;
     private long tradesOfDay;
     private long price;

@@ -4,8 +4,7 @@ import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.indicator.IndicatorCalculator;
 import dev.bourse.market.message.Scale;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -188,29 +187,24 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
         return bar.toBar(bar.start * 1_000, scale);
     }
 
-    final void write(StateBytesWriter out) {
-        out.putLong(keptFrom);
-        closed.write(out);
-        out.putInt(open.size());
-        open.forEach(bar -> bar.write(out));
-        if (indicators != null) {
-            indicators.write(out);
-        }
-    }
-
-    /** Restores a series that was written under the same rules and with this scale. */
-    final void read(StateBytesReader in, Scale written) {
-        scale = written;
-        keptFrom = in.getLong();
-        closed.read(in);
-        open.clear();
-        for (int left = in.getInt(); left > 0; left--) {
-            open.add(new MutableBar());
-            open.getLast().read(in);
+    /** @param current the decimals of the bars, which the instrument has loaded before */
+    final void transfer(Snapshot snapshot, Scale current) {
+        keptFrom = snapshot.number("start of the kept bars", keptFrom);
+        closed.transfer(snapshot);
+        int count = snapshot.count("open bars", open.size());
+        for (int i = 0; i < count; i++) {
+            if (i == open.size()) {
+                open.add(new MutableBar());
+            }
+            open.get(i).transfer(snapshot);
         }
         if (indicators != null) {
-            indicators.read(in);
+            indicators.transfer(snapshot);
         }
-        replaced();
+        if (snapshot.isLoading()) {
+            open.subList(count, open.size()).clear();
+            scale = current;
+            replaced();
+        }
     }
 }

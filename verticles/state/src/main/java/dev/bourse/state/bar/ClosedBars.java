@@ -1,7 +1,6 @@
 package dev.bourse.state.bar;
 
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
+import dev.bourse.market.snapshot.Snapshot;
 
 /**
  * Bars to which no tick is added any more, from oldest to newest. Each of a bar's 16 numbers is stored as its
@@ -77,23 +76,19 @@ final class ClosedBars {
         return cursor;
     }
 
-    void write(StateBytesWriter out) {
-        out.putInt(size);
-        out.putAll(oldest.start, oldest.end, oldest.close, newestStart, newestEnd, newestClose);
-        out.putBytes(bytes, oldest.at, until - oldest.at);
-    }
-
-    void read(StateBytesReader in) {
-        size = in.getInt();
-        oldest.start = in.getLong();
-        oldest.end = in.getLong();
-        oldest.close = in.getLong();
-        newestStart = in.getLong();
-        newestEnd = in.getLong();
-        newestClose = in.getLong();
-        bytes = in.getBytes();
-        oldest.at = 0;
-        until = bytes.length;
+    void transfer(Snapshot snapshot) {
+        size = snapshot.count("size", size);
+        oldest.start = snapshot.number("start", oldest.start);
+        oldest.end = snapshot.number("end", oldest.end);
+        oldest.close = snapshot.number("close", oldest.close);
+        newestStart = snapshot.number("newest start", newestStart);
+        newestEnd = snapshot.number("newest end", newestEnd);
+        newestClose = snapshot.number("newest close", newestClose);
+        bytes = snapshot.bytes("closed bars", bytes, oldest.at, until);
+        if (snapshot.isLoading()) {
+            oldest.at = 0;
+            until = bytes.length;
+        }
     }
 
     /** Makes room for one number. */

@@ -1,14 +1,13 @@
 package dev.bourse.state.bar;
 
+import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarJoin;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.state.arithmetic.Ratio;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -169,17 +168,10 @@ public final class InstrumentBars {
         }
     }
 
-    /** Writes the bars and the state of the indicators. */
-    public void write(StateBytesWriter out) {
+    /** Saves or loads all bars, whose numbers have this scale. */
+    public void transfer(Snapshot snapshot, Scale scale) {
         for (BarSeries series : all()) {
-            series.write(out);
-        }
-    }
-
-    /** Restores bars that were written under the same rules and with this scale. */
-    public void read(StateBytesReader in, Scale scale) {
-        for (BarSeries series : all()) {
-            series.read(in, scale);
+            series.transfer(snapshot, scale);
         }
     }
 }

@@ -1,11 +1,10 @@
 package dev.bourse.state.bar;
 
+import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.state.arithmetic.Ratio;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Optional;
@@ -203,29 +202,20 @@ final class MutableBar extends Ohlc {
     }
 
     @Override
-    public void write(StateBytesWriter out) {
-        super.write(out);
-        out.putAll(start, end, ticks, trades);
-        out.putAll(volume, volumeUpper, bought, boughtUpper, sold, soldUpper);
-        out.putAll(turnover, turnoverUpper, turnoverOverflows);
-    }
-
-    @Override
-    public void read(StateBytesReader in) {
-        super.read(in);
-        start = in.getLong();
-        end = in.getLong();
-
-        ticks = in.getLong();
-        trades = in.getLong();
-        volume = in.getLong();
-        volumeUpper = in.getLong();
-        bought = in.getLong();
-        boughtUpper = in.getLong();
-        sold = in.getLong();
-        soldUpper = in.getLong();
-        turnover = in.getLong();
-        turnoverUpper = in.getLong();
-        turnoverOverflows = in.getLong();
+    public void transfer(Snapshot snapshot) {
+        super.transfer(snapshot);
+        start = snapshot.number("start", start);
+        end = snapshot.number("end", end);
+        ticks = snapshot.number("ticks", ticks);
+        trades = snapshot.number("trades", trades);
+        volume = snapshot.number("volume", volume);
+        volumeUpper = snapshot.number("volume upper", volumeUpper);
+        bought = snapshot.number("bought", bought);
+        boughtUpper = snapshot.number("bought upper", boughtUpper);
+        sold = snapshot.number("sold", sold);
+        soldUpper = snapshot.number("sold upper", soldUpper);
+        turnover = snapshot.number("turnover", turnover);
+        turnoverUpper = snapshot.number("turnover upper", turnoverUpper);
+        turnoverOverflows = snapshot.number("turnover overflows", turnoverOverflows);
     }
 }

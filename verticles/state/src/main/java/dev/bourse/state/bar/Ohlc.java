@@ -1,10 +1,9 @@
 package dev.bourse.state.bar;
 
+import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.state.arithmetic.Ratio;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.stream.LongStream;
 
 /**
@@ -144,18 +143,13 @@ public sealed class Ohlc permits MutableBar {
         }
     }
 
-    /** Writes the prices. */
-    public void write(StateBytesWriter out) {
-        out.putAll(open, high, low, close, openTime, closeTime);
-    }
-
-    /** Restores the prices. */
-    public void read(StateBytesReader in) {
-        open = in.getLong();
-        high = in.getLong();
-        low = in.getLong();
-        close = in.getLong();
-        openTime = in.getLong();
-        closeTime = in.getLong();
+    /** Saves or loads the prices and their times. */
+    public void transfer(Snapshot snapshot) {
+        open = snapshot.number("open", open);
+        high = snapshot.number("high", high);
+        low = snapshot.number("low", low);
+        close = snapshot.number("close", close);
+        openTime = snapshot.number("open time", openTime);
+        closeTime = snapshot.number("close time", closeTime);
     }
 }

@@ -4,8 +4,7 @@ import dev.bourse.market.bar.Bar;
 import dev.bourse.market.indicator.IndicatorCalculator;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.StateField;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
@@ -76,21 +75,14 @@ final class SeriesIndicators {
         return at + columns.length;
     }
 
-    void write(StateBytesWriter out) {
-        for (long[] snapshot : List.of(evicted.snapshot(), closed.snapshot())) {
-            out.putInt(snapshot.length);
-            out.putAll(snapshot);
-        }
+    void transfer(Snapshot snapshot) {
+        evicted = transfer(snapshot, evicted);
+        closed = transfer(snapshot, closed);
+        stale |= snapshot.isLoading();
     }
 
-    void read(StateBytesReader in) {
-        evicted = readCalculator(in);
-        closed = readCalculator(in);
-        stale = true;
-    }
-
-    private IndicatorCalculator readCalculator(StateBytesReader in) {
-        int length = in.getInt();
-        return empty.restored(in.getLongs(length, length));
+    private IndicatorCalculator transfer(Snapshot snapshot, IndicatorCalculator calculator) {
+        long[] numbers = snapshot.value("indicators", calculator.snapshot());
+        return snapshot.isLoading() ? empty.restored(numbers) : calculator;
     }
 }

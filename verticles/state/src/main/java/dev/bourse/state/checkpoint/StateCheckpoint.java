@@ -1,40 +1,71 @@
 package dev.bourse.state.checkpoint;
 
-import dev.bourse.state.partition.PartitionSnapshot;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.snapshot.ByteSnapshot;
 import dev.bourse.state.partition.StatePartition;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
+import java.nio.ByteOrder;
+import java.util.ArrayDeque;
 
 /**
- * The state of a partition's owner as bytes: a magic number, a version, the watermark, the closes, and the states. It
- * is written in steps. The partition must not change until the last one.
+ * The state of a partition's owner as bytes: the watermark, the closes, the rules, then each instrument with its state.
+ * A restored partition gives the same results for further ticks as the original.
+ *
+ * <p>A checkpoint is written in steps, so that it does not block its thread. The partition must not change until the
+ * last one.
  */
 public final class StateCheckpoint {
     /** The version that this code writes. It reads no other. */
     public static final int VERSION = 2;
 
     private static final int MAGIC = 0x424f5343;
+    private static final int MAGIC_OF_STATES = 0x424f5354;
 
-    private final StateBytesWriter out = new StateBytesWriter();
-    private final PartitionSnapshot.Steps states;
+    private final StatePartition partition;
+    private final ByteSnapshot snapshot;
+    private final ArrayDeque<Instrument> unsaved = new ArrayDeque<>();
+    private final long watermark;
+    private int instrumentsLeft;
 
     /** Starts a checkpoint of the current state. */
     public StateCheckpoint(StatePartition partition, long watermark) {
-        out.putInt(MAGIC);
-        out.putInt(VERSION);
-        out.putLong(watermark);
-        partition.closes().write(out);
-        states = PartitionSnapshot.steps(partition, out);
+        this(partition, watermark, ByteSnapshot.saving(ByteOrder.LITTLE_ENDIAN));
+        partition.forEach(state -> unsaved.add(state.instrument()));
     }
 
-    /** Writes about {@code bytes} further bytes. Returns true if the checkpoint is complete. */
+    private StateCheckpoint(StatePartition partition, long watermark, ByteSnapshot snapshot) {
+        this.partition = partition;
+        this.snapshot = snapshot;
+        snapshot.expect("the magic number of a checkpoint of states", MAGIC);
+        snapshot.expect("the version of the checkpoint", VERSION);
+        this.watermark = snapshot.number("watermark", watermark);
+        partition.closes().transfer(snapshot);
+        snapshot.expect("the magic number of the states", MAGIC_OF_STATES);
+        snapshot.expect("the version of the states", VERSION);
+        snapshot.expect("the fingerprint of the rules", partition.rules().fingerprint());
+        snapshot.expect("the partition", partition.partition());
+        snapshot.expect("the number of partitions", partition.partitions().count());
+        instrumentsLeft = snapshot.count("instruments", partition.size());
+    }
+
+    /**
+     * Transfers about {@code bytes} further bytes, in whole instruments. Returns true if the checkpoint is complete.
+     */
     public boolean step(int bytes) {
-        return states.step(bytes);
+        for (long until = (long) snapshot.size() + bytes;
+                instrumentsLeft > 0 && snapshot.size() < until;
+                instrumentsLeft--) {
+            Instrument instrument = snapshot.value("instrument", Instrument.class, unsaved.poll());
+            if (snapshot.isLoading()) {
+                partition.add(instrument);
+            }
+            partition.require(instrument.id()).transfer(snapshot);
+        }
+        return instrumentsLeft == 0;
     }
 
     /** The written bytes. */
     public byte[] bytes() {
-        return out.toByteArray();
+        return snapshot.toByteArray();
     }
 
     /**
@@ -44,17 +75,10 @@ public final class StateCheckpoint {
      *     partition must not be used then.
      */
     public static long restore(byte[] bytes, StatePartition partition) {
-        StateBytesReader in = new StateBytesReader(bytes);
-        if (in.getInt() != MAGIC) {
-            throw new IllegalArgumentException("the bytes are no checkpoint of states");
-        }
-        int version = in.getInt();
-        if (version != VERSION) {
-            throw new IllegalArgumentException("checkpoint version " + version + " is not known, known is " + VERSION);
-        }
-        long watermark = in.getLong();
-        partition.closes().read(in);
-        PartitionSnapshot.restore(in, partition);
-        return watermark;
+        StateCheckpoint checkpoint =
+                new StateCheckpoint(partition, 0, ByteSnapshot.loading(bytes, ByteOrder.LITTLE_ENDIAN));
+        checkpoint.step(Integer.MAX_VALUE);
+        checkpoint.snapshot.finish();
+        return checkpoint.watermark;
     }
 }

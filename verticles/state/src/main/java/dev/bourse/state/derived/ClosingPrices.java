@@ -3,10 +3,9 @@ package dev.bourse.state.derived;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.instrument.InstrumentState;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
@@ -105,32 +104,20 @@ public final class ClosingPrices {
         return count;
     }
 
-    /** Writes the closes. */
-    public void write(StateBytesWriter out) {
-        List<Series> all = all();
-        out.putLong(since);
-        out.putInt(all.stream().mapToInt(series -> series.entries.size()).sum());
-        for (Series series : all) {
-            for (Entry entry : series.entries) {
-                out.putInt(series.instrument);
-                out.putText(series.symbol);
-                out.putLong(entry.end);
-                out.putLong(entry.last);
-                out.putLong(entry.sessionOpen);
-                out.putInt(entry.decimals);
-            }
-        }
-    }
-
-    /** Restores written closes into an empty object. */
-    public void read(StateBytesReader in) {
-        since = in.getLong();
-        for (int count = in.getInt(); count > 0; count--) {
-            Entry entry = open(series(in.getInt(), in.getText()), in.getLong());
-            entry.last = in.getLong();
-            entry.sessionOpen = in.getLong();
-            entry.decimals = in.getInt();
-        }
+    /** Saves the closes, or loads them into a new object. */
+    public void transfer(Snapshot snapshot) {
+        since = snapshot.number("since", since);
+        List<Saved> closes = all().stream()
+                .flatMap(series ->
+                        series.entries.stream().map(entry -> new Saved(series.instrument, entry.close(series.symbol))))
+                .toList();
+        snapshot.values("closes", closes, Saved.class, saved -> {
+            Close close = saved.close();
+            Entry entry = open(series(saved.instrument(), close.symbol()), close.end());
+            entry.last = close.last();
+            entry.sessionOpen = close.sessionOpen();
+            entry.decimals = close.decimals();
+        });
     }
 
     private Entry open(Series series, long end) {
@@ -193,4 +180,6 @@ public final class ClosingPrices {
             return new Close(symbol, end, last, sessionOpen, decimals);
         }
     }
+
+    private record Saved(int instrument, Close close) {}
 }

@@ -1,10 +1,9 @@
 package dev.bourse.state.instrument;
 
+import dev.bourse.market.arithmetic.Ratio;
+import dev.bourse.market.arithmetic.WideSum;
 import dev.bourse.market.message.StateField;
-import dev.bourse.state.arithmetic.Ratio;
-import dev.bourse.state.arithmetic.WideSum;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
+import dev.bourse.market.snapshot.Snapshot;
 
 /**
  * An exponential average over ticks in the order of their event times. The unit is 1/32 of a fine unit. The first price
@@ -67,14 +66,8 @@ final class ExponentialAverage {
         return floor + ((rest + 15 + (floor & 1)) >> EXTRA_BITS);
     }
 
-    void write(StateBytesWriter out) {
-        out.putInt(hasBase ? 1 : 0);
-        base.write(out);
-    }
-
-    /** Call {@link #rebuild} afterwards. */
-    void read(StateBytesReader in) {
-        hasBase = in.getInt() == 1;
-        base.read(in);
+    void transfer(Snapshot snapshot) {
+        hasBase = snapshot.flag("has base", hasBase);
+        base.transfer(snapshot);
     }
 }

@@ -1,16 +1,15 @@
 package dev.bourse.state.instrument;
 
+import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.state.arithmetic.Ratio;
+import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.state.bar.BarCorrection;
 import dev.bourse.state.bar.InstrumentBars;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.bar.ScaledTrade;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -263,34 +262,21 @@ public final class InstrumentState {
         bars.write(record, trades.write(units.fine(), record, at));
     }
 
-    /** Writes the state. */
-    public void write(StateBytesWriter out) {
-        out.putAll(sequence, epoch, appliedSequence, appliedTime, newestTime, newestTrade, missing);
-        out.putText(source.name());
-        units.write(out);
-        trades.write(out);
-        bars.write(out);
-        out.putInt(quotes == null ? 0 : 1);
-        if (quotes != null) {
-            quotes.write(out);
-        }
-    }
-
-    /** Restores a state that was written under the same rules. */
-    public void read(StateBytesReader in) {
-        sequence = in.getLong();
-        epoch = in.getLong();
-        appliedSequence = in.getLong();
-        appliedTime = in.getLong();
-        newestTime = in.getLong();
-        newestTrade = in.getLong();
-        missing = in.getLong();
-        source = Source.valueOf(in.getText());
-        units.read(in);
-        trades.read(in);
-        bars.read(in, units.scale());
-        if (in.getInt() == 1) {
-            quotes().read(in);
+    /** Saves the state, or loads it into a new object. */
+    public void transfer(Snapshot snapshot) {
+        sequence = snapshot.number("sequence", sequence);
+        epoch = snapshot.number("epoch", epoch);
+        appliedSequence = snapshot.number("applied sequence", appliedSequence);
+        appliedTime = snapshot.number("applied time", appliedTime);
+        newestTime = snapshot.number("newest time", newestTime);
+        newestTrade = snapshot.number("newest trade", newestTrade);
+        missing = snapshot.number("missing", missing);
+        source = snapshot.value("source", source);
+        units.transfer(snapshot);
+        trades.transfer(snapshot);
+        bars.transfer(snapshot, units.scale());
+        if (snapshot.flag("whether there are quotes", quotes != null)) {
+            quotes().transfer(snapshot);
         }
     }
 }

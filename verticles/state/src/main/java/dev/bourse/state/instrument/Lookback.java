@@ -1,8 +1,8 @@
 package dev.bourse.state.instrument;
 
+import dev.bourse.market.arithmetic.WideSum;
 import dev.bourse.market.message.LookbackField;
 import dev.bourse.market.message.StateField;
-import dev.bourse.state.arithmetic.WideSum;
 import java.util.Arrays;
 
 /**

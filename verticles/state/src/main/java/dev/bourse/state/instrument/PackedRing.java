@@ -1,8 +1,7 @@
 package dev.bourse.state.instrument;
 
-import dev.bourse.state.arithmetic.Ratio;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
+import dev.bourse.market.arithmetic.Ratio;
+import dev.bourse.market.snapshot.Snapshot;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -79,25 +78,19 @@ final class PackedRing {
         }
     }
 
-    /** Writes the numbers of all rows. */
-    void write(StateBytesWriter out) {
-        out.putInt(size());
-        for (int position = first; position != next; position++) {
-            for (int column = 0; column < columns; column++) {
-                out.putLong(get(position, column));
-            }
+    void transfer(Snapshot snapshot) {
+        int rows = snapshot.count("rows", size());
+        if (snapshot.isLoading()) {
+            clear(0);
         }
-    }
-
-    /** Replaces all rows by those that were written. */
-    void read(StateBytesReader in) {
-        clear(0);
         long[] row = new long[MOST_COLUMNS];
-        for (int left = in.getInt(); left > 0; left--) {
+        for (int i = 0; i < rows; i++) {
             for (int column = 0; column < columns; column++) {
-                row[column] = in.getLong();
+                row[column] = snapshot.number("row", snapshot.isLoading() ? 0 : get(first + i, column));
             }
-            append(row[0], row[1], row[2], row[3]);
+            if (snapshot.isLoading()) {
+                append(row[0], row[1], row[2], row[3]);
+            }
         }
     }
 

@@ -1,10 +1,9 @@
 package dev.bourse.state.instrument;
 
+import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.state.arithmetic.Ratio;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
+import dev.bourse.market.snapshot.Snapshot;
 
 /**
  * The decimals that the prices or the sizes of a state have beyond those of the instrument. They grow to those of the
@@ -65,13 +64,8 @@ final class Precision {
                 : Ratio.powerOfTen(digits).times(value);
     }
 
-    void write(StateBytesWriter out) {
-        out.putInt(extra);
-        out.putLong(largest);
-    }
-
-    void read(StateBytesReader in) {
-        extra = in.getInt();
-        largest = in.getLong();
+    void transfer(Snapshot snapshot) {
+        extra = snapshot.integer("extra", extra);
+        largest = snapshot.number("largest", largest);
     }
 }

@@ -1,11 +1,10 @@
 package dev.bourse.state.instrument;
 
+import dev.bourse.market.arithmetic.Ratio;
+import dev.bourse.market.arithmetic.WideSum;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.state.arithmetic.Ratio;
-import dev.bourse.state.arithmetic.WideSum;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
+import dev.bourse.market.snapshot.Snapshot;
 
 /**
  * The best bid and ask of one instrument. Recent quotes are kept, because a trade can arrive after newer quotes. An
@@ -126,20 +125,15 @@ final class Quotes {
         record[at + StateField.LAST_ASK.ordinal()] = askAtTrade;
     }
 
-    void write(StateBytesWriter out) {
-        out.putAll(bid, bidSize, ask, askSize, nextBid, nextBidSize, bidAtTrade, askAtTrade);
-        recent.write(out);
-    }
-
-    void read(StateBytesReader in) {
-        bid = in.getLong();
-        bidSize = in.getLong();
-        ask = in.getLong();
-        askSize = in.getLong();
-        nextBid = in.getLong();
-        nextBidSize = in.getLong();
-        bidAtTrade = in.getLong();
-        askAtTrade = in.getLong();
-        recent.read(in);
+    void transfer(Snapshot snapshot) {
+        bid = snapshot.number("bid", bid);
+        bidSize = snapshot.number("bid size", bidSize);
+        ask = snapshot.number("ask", ask);
+        askSize = snapshot.number("ask size", askSize);
+        nextBid = snapshot.number("next bid", nextBid);
+        nextBidSize = snapshot.number("next bid size", nextBidSize);
+        bidAtTrade = snapshot.number("bid at trade", bidAtTrade);
+        askAtTrade = snapshot.number("ask at trade", askAtTrade);
+        recent.transfer(snapshot);
     }
 }

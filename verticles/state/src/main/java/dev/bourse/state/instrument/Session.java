@@ -1,17 +1,16 @@
 package dev.bourse.state.instrument;
 
+import dev.bourse.market.arithmetic.Ratio;
+import dev.bourse.market.arithmetic.WideSum;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.state.arithmetic.Ratio;
-import dev.bourse.state.arithmetic.WideSum;
+import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.state.bar.KnownPrices;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.bar.Ohlc;
 import dev.bourse.state.bar.ScaledTrade;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
 import java.math.BigInteger;
 
 /**
@@ -109,22 +108,14 @@ final class Session {
                 priceCount > 0 ? prices.average(priceCount, fine) : StateField.ABSENT;
     }
 
-    void write(StateBytesWriter out) {
-        out.putAll(start, end, priceCount, trades);
-        range.write(out);
-        prices.write(out);
-        volume.write(out);
-        notional.write(out);
-    }
-
-    void read(StateBytesReader in) {
-        start = in.getLong();
-        end = in.getLong();
-        priceCount = in.getLong();
-        trades = in.getLong();
-        range.read(in);
-        prices.read(in);
-        volume.read(in);
-        notional.read(in);
+    void transfer(Snapshot snapshot) {
+        start = snapshot.number("start", start);
+        end = snapshot.number("end", end);
+        priceCount = snapshot.number("price count", priceCount);
+        trades = snapshot.number("trades", trades);
+        range.transfer(snapshot);
+        prices.transfer(snapshot);
+        volume.transfer(snapshot);
+        notional.transfer(snapshot);
     }
 }

@@ -1,10 +1,9 @@
 package dev.bourse.state.instrument;
 
-import dev.bourse.state.arithmetic.Ratio;
+import dev.bourse.market.arithmetic.Ratio;
+import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.state.bar.Ohlc;
 import dev.bourse.state.bar.ScaledTrade;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
 
 /**
  * The last ticks of one instrument in the order of their event times. Ticks with the same time are in the order of
@@ -214,18 +213,14 @@ final class TickRing {
         ring.set(position, SIZE, tickSize);
     }
 
-    void write(StateBytesWriter out) {
-        ring.write(out);
-        dropped.write(out);
-        out.putAll(droppedMinute, newestDropped, droppedIsExact ? 1 : 0);
-    }
-
-    void read(StateBytesReader in) {
-        ring.read(in);
-        copyNewest();
-        dropped.read(in);
-        droppedMinute = in.getLong();
-        newestDropped = in.getLong();
-        droppedIsExact = in.getLong() == 1;
+    void transfer(Snapshot snapshot) {
+        ring.transfer(snapshot);
+        dropped.transfer(snapshot);
+        droppedMinute = snapshot.number("dropped minute", droppedMinute);
+        newestDropped = snapshot.number("newest dropped", newestDropped);
+        droppedIsExact = snapshot.number("dropped is exact", droppedIsExact ? 1 : 0) == 1;
+        if (snapshot.isLoading()) {
+            copyNewest();
+        }
     }
 }

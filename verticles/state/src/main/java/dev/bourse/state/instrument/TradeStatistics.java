@@ -1,15 +1,14 @@
 package dev.bourse.state.instrument;
 
+import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.message.LookbackField;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.state.arithmetic.Ratio;
+import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.state.bar.KnownPrices;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.bar.Ohlc;
 import dev.bourse.state.bar.ScaledTrade;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -175,28 +174,18 @@ final class TradeStatistics implements KnownPrices {
         windows.write(fine, record, at);
     }
 
-    void write(StateBytesWriter out) {
-        ticks.write(out);
-        out.putInt(conditional == null ? 0 : 1);
-        if (conditional != null) {
-            conditional.write(out);
+    void transfer(Snapshot snapshot) {
+        ticks.transfer(snapshot);
+        if (snapshot.flag("whether there are conditional trades", conditional != null)) {
+            ringOf(TickFlags.NO_LAST).transfer(snapshot);
         }
-        windows.write(out);
-        shortAverage.write(out);
-        longAverage.write(out);
-        session.write(out);
-    }
-
-    void read(StateBytesReader in) {
-        ticks.read(in);
-        if (in.getInt() == 1) {
-            ringOf(TickFlags.NO_LAST).read(in);
+        windows.transfer(snapshot);
+        shortAverage.transfer(snapshot);
+        longAverage.transfer(snapshot);
+        session.transfer(snapshot);
+        if (snapshot.isLoading()) {
+            rebuild();
         }
-        windows.read(in);
-        shortAverage.read(in);
-        longAverage.read(in);
-        session.read(in);
-        rebuild();
     }
 
     private static long side(int flags) {

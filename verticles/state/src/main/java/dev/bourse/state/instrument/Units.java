@@ -1,5 +1,7 @@
 package dev.bourse.state.instrument;
 
+import dev.bourse.market.arithmetic.Ratio;
+import dev.bourse.market.arithmetic.WideSum;
 import dev.bourse.market.bar.Split;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
@@ -7,10 +9,7 @@ import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.state.arithmetic.Ratio;
-import dev.bourse.state.arithmetic.WideSum;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
+import dev.bourse.market.snapshot.Snapshot;
 
 /**
  * The units of one instrument's state, which change with its decimals and with splits. Converts each tick to them, and
@@ -149,18 +148,14 @@ final class Units {
         fine = Decimals.power(digits);
     }
 
-    void write(StateBytesWriter out) {
-        prices.write(out);
-        sizes.write(out);
-        out.putAll(splitTime, newShares, oldShares);
-    }
-
-    void read(StateBytesReader in) {
-        prices.read(in);
-        sizes.read(in);
-        splitTime = in.getLong();
-        newShares = in.getLong();
-        oldShares = in.getLong();
-        updateScale();
+    void transfer(Snapshot snapshot) {
+        prices.transfer(snapshot);
+        sizes.transfer(snapshot);
+        splitTime = snapshot.number("split time", splitTime);
+        newShares = snapshot.number("new shares", newShares);
+        oldShares = snapshot.number("old shares", oldShares);
+        if (snapshot.isLoading()) {
+            updateScale();
+        }
     }
 }

@@ -1,10 +1,9 @@
 package dev.bourse.state.instrument;
 
+import dev.bourse.market.arithmetic.Ratio;
+import dev.bourse.market.arithmetic.WideSum;
 import dev.bourse.market.message.StateField;
-import dev.bourse.state.arithmetic.Ratio;
-import dev.bourse.state.arithmetic.WideSum;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.math.BigInteger;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -229,29 +228,27 @@ final class WindowAverage {
         mask = 2 * places - 1;
     }
 
-    void write(StateBytesWriter out) {
-        out.putAll(newestFrom, newestBucket, newestCount, newestCarries, newestSum, totalCount);
-        total.write(out);
-        out.putInt(next - first);
-        for (int position = first; position != next; position++) {
-            out.putInt(heads[position & mask]);
-            out.putInt((int) carries(position));
-            out.putLong(sums[position & mask]);
+    void transfer(Snapshot snapshot) {
+        newestFrom = snapshot.number("newest from", newestFrom);
+        newestBucket = snapshot.number("newest bucket", newestBucket);
+        newestCount = snapshot.number("newest count", newestCount);
+        newestCarries = snapshot.number("newest carries", newestCarries);
+        newestSum = snapshot.number("newest sum", newestSum);
+        totalCount = snapshot.number("total count", totalCount);
+        total.transfer(snapshot);
+        int count = snapshot.count("buckets", next - first);
+        if (snapshot.isLoading()) {
+            first = next;
+            for (int i = 0; i < count; i++) {
+                push(0, 0, 0, 0);
+            }
         }
-    }
-
-    void read(StateBytesReader in) {
-        newestFrom = in.getLong();
-        newestBucket = in.getLong();
-        newestCount = in.getLong();
-        newestCarries = in.getLong();
-        newestSum = in.getLong();
-        totalCount = in.getLong();
-        total.read(in);
-        first = next;
-        for (int left = in.getInt(); left > 0; left--) {
-            push(0, 0, 0, 0);
-            put(next - 1, in.getInt(), in.getInt(), in.getLong());
+        for (int at = first; at != next; at++) {
+            put(
+                    at,
+                    snapshot.integer("head", heads[at & mask]),
+                    snapshot.integer("carries", (int) carries(at)),
+                    snapshot.number("sum", sums[at & mask]));
         }
     }
 }

@@ -1,10 +1,9 @@
 package dev.bourse.state.instrument;
 
+import dev.bourse.market.arithmetic.Ratio;
+import dev.bourse.market.arithmetic.WideSum;
 import dev.bourse.market.message.StateField;
-import dev.bourse.state.arithmetic.Ratio;
-import dev.bourse.state.arithmetic.WideSum;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
 
 /** The average prices of one instrument over the last 1, 5, 15 and 60 minutes. Used by one thread. */
@@ -64,15 +63,9 @@ final class WindowAverages {
         }
     }
 
-    void write(StateBytesWriter out) {
+    void transfer(Snapshot snapshot) {
         for (WindowAverage window : all()) {
-            window.write(out);
-        }
-    }
-
-    void read(StateBytesReader in) {
-        for (WindowAverage window : all()) {
-            window.read(in);
+            window.transfer(snapshot);
         }
     }
 

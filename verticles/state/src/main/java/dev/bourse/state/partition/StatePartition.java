@@ -254,15 +254,18 @@ public final class StatePartition {
         return values.length == length ? values : Arrays.copyOf(values, length);
     }
 
-    StateRules rules() {
+    /** The rules by which the states are computed. */
+    public StateRules rules() {
         return rules;
     }
 
-    Partitions partitions() {
+    /** How all instruments are divided into partitions. */
+    public Partitions partitions() {
         return partitions;
     }
 
-    InstrumentState require(int instrument) {
+    /** The state of an instrument that was added. */
+    public InstrumentState require(int instrument) {
         return Objects.requireNonNull(state(instrument));
     }
 }

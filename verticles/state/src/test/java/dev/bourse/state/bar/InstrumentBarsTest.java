@@ -3,6 +3,7 @@ package dev.bourse.state.bar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.TradingCalendar;
@@ -14,10 +15,9 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.state.arithmetic.Ratio;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
+import dev.bourse.market.snapshot.ByteSnapshot;
 import java.math.BigDecimal;
+import java.nio.ByteOrder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -92,10 +92,10 @@ class InstrumentBarsTest {
         InstrumentBars original = bars(rules);
         InstrumentBars restored = bars(rules);
         for (ScaledTrade trade : trades(new Random(seed))) {
-            StateBytesReader in = new StateBytesReader(snapshot(restored));
+            ByteSnapshot in = ByteSnapshot.loading(snapshot(restored), ByteOrder.LITTLE_ENDIAN);
             restored = bars(rules);
-            restored.read(in, Scale.of(ACME));
-            in.end();
+            restored.transfer(in, Scale.of(ACME));
+            in.finish();
             trade.addTo(original);
             trade.addTo(restored);
             assertThat(columns(restored, rules)).isEqualTo(columns(original, rules));
@@ -245,8 +245,8 @@ class InstrumentBarsTest {
     }
 
     private static byte[] snapshot(InstrumentBars bars) {
-        StateBytesWriter out = new StateBytesWriter();
-        bars.write(out);
+        ByteSnapshot out = ByteSnapshot.saving(ByteOrder.LITTLE_ENDIAN);
+        bars.transfer(out, Scale.of(ACME));
         return out.toByteArray();
     }
 }

@@ -129,7 +129,7 @@ class StateCheckpointTest {
         later[4] = 3;
         assertThatThrownBy(() -> Run.restored(later))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("checkpoint version 3 is not known, known is 2");
+                .hasMessage("the version of the checkpoint is 3, it must be 2");
     }
 
     static List<TickBatch> ticks(long seed) {

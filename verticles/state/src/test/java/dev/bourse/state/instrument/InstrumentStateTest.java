@@ -7,11 +7,11 @@ import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.market.snapshot.ByteSnapshot;
 import dev.bourse.state.bar.BarRules;
 import dev.bourse.state.bar.MarketCalendar;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
 import java.math.BigDecimal;
+import java.nio.ByteOrder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,12 +63,12 @@ class InstrumentStateTest {
         int half = random.nextInt(ticks.size());
         ticks.subList(0, half).forEach(tick -> apply(original, tick));
 
-        StateBytesWriter out = new StateBytesWriter();
-        original.write(out);
+        ByteSnapshot out = ByteSnapshot.saving(ByteOrder.LITTLE_ENDIAN);
+        original.transfer(out);
         InstrumentState restored = state(rules);
-        StateBytesReader in = new StateBytesReader(out.toByteArray());
-        restored.read(in);
-        in.end();
+        ByteSnapshot in = ByteSnapshot.loading(out.toByteArray(), ByteOrder.LITTLE_ENDIAN);
+        restored.transfer(in);
+        in.finish();
 
         for (ReferenceState.Tick tick : ticks.subList(half, ticks.size())) {
             assertThat(apply(restored, tick)).isEqualTo(apply(original, tick));

@@ -21,11 +21,11 @@ import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.StateColumns;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.market.snapshot.ByteSnapshot;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.bar.ScaledTrade;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
 import java.math.BigDecimal;
+import java.nio.ByteOrder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -320,10 +320,10 @@ class TickKindsTest {
         }
 
         private void restore() {
-            StateBytesWriter out = new StateBytesWriter();
-            state.write(out);
+            ByteSnapshot out = ByteSnapshot.saving(ByteOrder.LITTLE_ENDIAN);
+            state.transfer(out);
             state = new InstrumentState(instrument, rules, new MarketCalendar(rules.calendar()));
-            state.read(new StateBytesReader(out.toByteArray()));
+            state.transfer(ByteSnapshot.loading(out.toByteArray(), ByteOrder.LITTLE_ENDIAN));
         }
 
         private static String text(@Nullable BigDecimal value) {

@@ -2,9 +2,10 @@ package dev.bourse.state.instrument;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.message.StateField;
-import dev.bourse.state.arithmetic.Ratio;
-import dev.bourse.state.snapshot.StateBytesWriter;
+import dev.bourse.market.snapshot.ByteSnapshot;
+import java.nio.ByteOrder;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -56,10 +57,10 @@ class WindowAveragesTest {
     }
 
     private static void assertSameBytes(WindowAverages together, List<WindowAverage> singles) {
-        StateBytesWriter found = new StateBytesWriter();
-        StateBytesWriter expected = new StateBytesWriter();
-        together.write(found);
-        singles.forEach(window -> window.write(expected));
+        ByteSnapshot found = ByteSnapshot.saving(ByteOrder.LITTLE_ENDIAN);
+        ByteSnapshot expected = ByteSnapshot.saving(ByteOrder.LITTLE_ENDIAN);
+        together.transfer(found);
+        singles.forEach(window -> window.transfer(expected));
         assertThat(found.toByteArray()).isEqualTo(expected.toByteArray());
     }
 }

@@ -12,6 +12,7 @@ import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.bar.BarRules;
+import dev.bourse.state.checkpoint.StateCheckpoint;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.instrument.TickOutcome;
 import java.lang.management.ManagementFactory;
@@ -46,28 +47,28 @@ class StatePartitionTest {
         original.apply(batch(ticks.subList(0, 1_700), 1));
 
         StatePartition restored = new StatePartition(0, new Partitions(1), RULES);
-        PartitionSnapshot.restore(PartitionSnapshot.write(original), restored);
+        StateCheckpoint.restore(checkpoint(original), restored);
 
         TickBatch rest = batch(ticks.subList(1_700, 3_000), 1);
         assertThat(restored.apply(rest).batch(rest.header()))
                 .isEqualTo(original.apply(rest).batch(rest.header()));
-        assertThat(PartitionSnapshot.write(restored)).isEqualTo(PartitionSnapshot.write(original));
+        assertThat(checkpoint(restored)).isEqualTo(checkpoint(original));
     }
 
     @Test
     void snapshotsWithOtherRulesAndTruncatedOnesAreRejected() {
         StatePartition original = partition(5);
         original.apply(batch(ticks(100, 5), 1));
-        byte[] bytes = PartitionSnapshot.write(original);
+        byte[] bytes = checkpoint(original);
 
         StatePartition otherRules =
                 new StatePartition(0, new Partitions(1), RULES.with(BarRules.DEFAULT.plus(List.of("9t"))));
-        assertThatThrownBy(() -> PartitionSnapshot.restore(bytes, otherRules))
+        assertThatThrownBy(() -> StateCheckpoint.restore(bytes, otherRules))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("the saved state has rules");
+                .hasMessageContaining("the fingerprint of the rules is");
         StatePartition fresh = new StatePartition(0, new Partitions(1), RULES);
         byte[] cut = Arrays.copyOf(bytes, bytes.length / 2);
-        assertThatThrownBy(() -> PartitionSnapshot.restore(cut, fresh))
+        assertThatThrownBy(() -> StateCheckpoint.restore(cut, fresh))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("truncated");
     }
@@ -217,5 +218,11 @@ class StatePartitionTest {
         ticks.forEach(
                 t -> builder.add(t.instrument(), t.sequence(), t.time(), t.price(), t.size(), TickFlags.TRADE, 0));
         return builder.build(new BatchHeader(0, 1, sequence, START, 0, 0));
+    }
+
+    private static byte[] checkpoint(StatePartition partition) {
+        StateCheckpoint checkpoint = new StateCheckpoint(partition, 0);
+        checkpoint.step(Integer.MAX_VALUE);
+        return checkpoint.bytes();
     }
 }

@@ -13,13 +13,13 @@ import dev.bourse.platform.log.LogSlice;
 import dev.bourse.platform.log.Overflow;
 import dev.bourse.platform.log.PartitionLog;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
 /** Entry processors that call {@link PartitionLog} on the member that has the log, and on its backup. */
-@SuppressWarnings("NullAway.Init") // Hazelcast creates them empty and then reads their fields
 public final class LogProcessors {
     /** Id of the factory that replaces Java serialization. */
     static final int FACTORY = 0x426f;
@@ -50,19 +50,16 @@ public final class LogProcessors {
 
         @Override
         public final void writeData(ObjectDataOutput out) throws IOException {
-            out.writeByte(LogSerializers.VERSION);
-            write(out);
+            transfer(LogSnapshot.saving(out));
         }
 
         @Override
         public final void readData(ObjectDataInput in) throws IOException {
-            LogSerializers.checkVersion(in);
-            read(in);
+            transfer(LogSnapshot.loading(in));
         }
 
-        abstract void write(ObjectDataOutput out) throws IOException;
-
-        abstract void read(ObjectDataInput in) throws IOException;
+        /** Saves or loads the arguments of the operation, if it has any. */
+        void transfer(LogSnapshot snapshot) {}
     }
 
     /** A processor that changes a log. */
@@ -98,13 +95,8 @@ public final class LogProcessors {
         }
 
         @Override
-        void write(ObjectDataOutput out) throws IOException {
-            out.writeLong(epoch);
-        }
-
-        @Override
-        void read(ObjectDataInput in) throws IOException {
-            epoch = in.readLong();
+        void transfer(LogSnapshot snapshot) {
+            epoch = snapshot.number("epoch", epoch);
         }
 
         @Override
@@ -123,7 +115,9 @@ public final class LogProcessors {
         private long maxBytes;
         private Overflow overflow;
 
-        Append() {}
+        Append() {
+            this(0, new ArrayList<>(), Optional.empty(), 0, Overflow.DROP_OLDEST);
+        }
 
         public Append(long epoch, List<LogEntry> entries, Optional<LogMark> mark, long maxBytes, Overflow overflow) {
             this.epoch = epoch;
@@ -141,24 +135,12 @@ public final class LogProcessors {
         }
 
         @Override
-        void write(ObjectDataOutput out) throws IOException {
-            out.writeLong(epoch);
-            LogSerializers.writeEntries(out, entries);
-            out.writeBoolean(mark.isPresent());
-            if (mark.isPresent()) {
-                LogSerializers.writeMark(out, mark.get());
-            }
-            out.writeLong(maxBytes);
-            out.writeString(overflow.name());
-        }
-
-        @Override
-        void read(ObjectDataInput in) throws IOException {
-            epoch = in.readLong();
-            entries = LogSerializers.readEntries(in);
-            mark = in.readBoolean() ? Optional.of(LogSerializers.readMark(in)) : Optional.empty();
-            maxBytes = in.readLong();
-            overflow = Overflow.valueOf(in.readString());
+        void transfer(LogSnapshot snapshot) {
+            epoch = snapshot.number("epoch", epoch);
+            snapshot.values("entries", entries, LogEntry.class, entries::add);
+            mark = snapshot.optional("mark", LogMark.class, mark);
+            maxBytes = snapshot.number("max bytes", maxBytes);
+            overflow = snapshot.value("overflow", overflow);
         }
 
         @Override
@@ -184,13 +166,8 @@ public final class LogProcessors {
         }
 
         @Override
-        void write(ObjectDataOutput out) throws IOException {
-            out.writeLong(sequence);
-        }
-
-        @Override
-        void read(ObjectDataInput in) throws IOException {
-            sequence = in.readLong();
+        void transfer(LogSnapshot snapshot) {
+            sequence = snapshot.number("sequence", sequence);
         }
 
         @Override
@@ -218,15 +195,9 @@ public final class LogProcessors {
         }
 
         @Override
-        void write(ObjectDataOutput out) throws IOException {
-            out.writeLong(after);
-            out.writeLong(maxBytes);
-        }
-
-        @Override
-        void read(ObjectDataInput in) throws IOException {
-            after = in.readLong();
-            maxBytes = in.readLong();
+        void transfer(LogSnapshot snapshot) {
+            after = snapshot.number("after", after);
+            maxBytes = snapshot.number("max bytes", maxBytes);
         }
 
         @Override
@@ -247,12 +218,6 @@ public final class LogProcessors {
         }
 
         @Override
-        void write(ObjectDataOutput out) {}
-
-        @Override
-        void read(ObjectDataInput in) {}
-
-        @Override
         public int getClassId() {
             return ID;
         }
@@ -266,12 +231,6 @@ public final class LogProcessors {
         public byte[] process(Map.Entry<Integer, PartitionLog> entry) {
             return Objects.requireNonNull(entry.getValue(), "the log is lost").toBytes();
         }
-
-        @Override
-        void write(ObjectDataOutput out) {}
-
-        @Override
-        void read(ObjectDataInput in) {}
 
         @Override
         public int getClassId() {

@@ -1,10 +1,7 @@
 package dev.bourse.platform.cluster.replay;
 
-import com.hazelcast.nio.ObjectDataInput;
-import com.hazelcast.nio.ObjectDataOutput;
 import dev.bourse.platform.log.Checkpoint;
 import dev.bourse.platform.log.Checkpoints;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,21 +41,11 @@ public final class SaveCheckpoint extends LogProcessors.Processor<Checkpoints, C
     }
 
     @Override
-    void write(ObjectDataOutput out) throws IOException {
-        out.writeLong(epoch);
-        out.writeBoolean(checkpoint.isPresent());
+    void transfer(LogSnapshot snapshot) {
+        epoch = snapshot.number("epoch", epoch);
+        checkpoint = snapshot.optional("checkpoint", Checkpoint.class, checkpoint);
         if (checkpoint.isPresent()) {
-            LogSerializers.writeCheckpoint(out, checkpoint.get());
-            out.writeLong(safe);
-        }
-    }
-
-    @Override
-    void read(ObjectDataInput in) throws IOException {
-        epoch = in.readLong();
-        if (in.readBoolean()) {
-            checkpoint = Optional.of(LogSerializers.readCheckpoint(in));
-            safe = in.readLong();
+            safe = snapshot.number("safe", safe);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.bourse.exchange.account;
 
+import dev.bourse.market.arithmetic.WideDivision;
+
 /**
  * Exact arithmetic for amounts. Amounts are whole smallest units of an asset, at most {@link #MAX}. A larger result
  * becomes {@link #OVERFLOW} and never wraps.
@@ -81,20 +83,6 @@ public final class Money {
      * whole.
      */
     public static long share(long amount, long part, long whole) {
-        long remainder = Math.multiplyHigh(amount, part);
-        long low = amount * part;
-        if (remainder == 0) {
-            return Long.divideUnsigned(low, whole);
-        }
-        // Long division, because the product can have 124 bits.
-        long quotient = 0;
-        for (int bit = Long.SIZE - 1; bit >= 0; bit--) {
-            remainder = (remainder << 1) | ((low >>> bit) & 1);
-            if (remainder >= whole) {
-                remainder -= whole;
-                quotient |= 1L << bit;
-            }
-        }
-        return quotient;
+        return WideDivision.divide(Math.multiplyHigh(amount, part), amount * part, whole);
     }
 }

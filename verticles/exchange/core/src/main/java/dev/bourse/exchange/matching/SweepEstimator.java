@@ -1,5 +1,7 @@
 package dev.bourse.exchange.matching;
 
+import dev.bourse.market.arithmetic.WideSum;
+
 /** Calculates the quantity and value that an incoming order would trade at once, without trading. */
 final class SweepEstimator {
     static final long ANY_VALUE = -1;
@@ -7,10 +9,8 @@ final class SweepEstimator {
     private final BookState state;
     private final SweepEstimate estimate = new SweepEstimate();
 
-    /** Value of the last estimate as the halves of a 128-bit number, so that budgets are exact at any price. */
-    private long valueHigh;
-
-    private long valueLow;
+    /** Value of the last estimate. It is wide, so that budgets are exact at any price. */
+    private final WideSum value = new WideSum();
 
     SweepEstimator(BookState state) {
         this.state = state;
@@ -28,7 +28,8 @@ final class SweepEstimator {
     boolean fitsBudget(OrderRequest request) {
         long limit = state.guard.limit(request.side.code());
         estimate(request, limit, request.quantity, ANY_VALUE, estimate);
-        boolean within = request.side == Side.BUY ? compareValue(request.price) <= 0 : compareValue(request.price) >= 0;
+        boolean within =
+                request.side == Side.BUY ? value.compare(request.price) <= 0 : value.compare(request.price) >= 0;
         return within && estimate.quantity == request.quantity;
     }
 
@@ -43,8 +44,7 @@ final class SweepEstimator {
         out.cancelsRest = false;
         PriceLevels other = state.sides[side.opposite().code()];
         long found = 0;
-        valueHigh = 0;
-        valueLow = 0;
+        value.clear();
         int level = other.best();
         boolean open = true;
         long low = state.guard.low;
@@ -59,8 +59,8 @@ final class SweepEstimator {
             open = tradable < 0;
             long fill = Math.min(quantity - found, open ? ~tradable : tradable);
             out.cancelsRest = !open;
-            if (maxValue != ANY_VALUE && price > 0 && fill > (maxValue - valueLow) / price) {
-                fill = (maxValue - valueLow) / price;
+            if (maxValue != ANY_VALUE && price > 0 && fill > (maxValue - value.longValue()) / price) {
+                fill = (maxValue - value.longValue()) / price;
                 open = false;
             }
             if (found == 0 && fill != 0 && state.guard.reference == OrderBook.NO_PRICE) {
@@ -69,12 +69,12 @@ final class SweepEstimator {
                 high = state.guard.highAround(price);
             }
             found += fill;
-            addValue(price, fill);
+            value.addProduct(price, fill);
             out.addLevel(price, fill);
             level = other.after(level);
         }
         out.quantity = found;
-        out.value = valueHigh == valueLow >> 63 ? valueLow : valueHigh < 0 ? Long.MIN_VALUE : Long.MAX_VALUE;
+        out.value = value.fitsLong() ? value.longValue() : value.compare(0) < 0 ? Long.MIN_VALUE : Long.MAX_VALUE;
     }
 
     /**
@@ -100,17 +100,5 @@ final class SweepEstimator {
             }
         }
         return ~(request.displayedOnly ? displayed : displayed + hidden);
-    }
-
-    private void addValue(long price, long quantity) {
-        long low = valueLow + price * quantity;
-        boolean carries = Long.compareUnsigned(low, valueLow) < 0;
-        valueHigh += Math.multiplyHigh(price, quantity) + (carries ? 1 : 0);
-        valueLow = low;
-    }
-
-    private int compareValue(long budget) {
-        int high = Long.compare(valueHigh, budget >> 63);
-        return high != 0 ? high : Long.compareUnsigned(valueLow, budget);
     }
 }

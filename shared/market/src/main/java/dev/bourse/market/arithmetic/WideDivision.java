@@ -1,4 +1,4 @@
-package dev.bourse.state.arithmetic;
+package dev.bourse.market.arithmetic;
 
 /**
  * Divides a 128-bit number by a 63-bit number if the quotient fits 63 bits. This is long division with digits of 32
@@ -10,7 +10,7 @@ public final class WideDivision {
     private WideDivision() {}
 
     /** The quotient, rounded down. {@code upper} is not negative and below {@code divisor}. */
-    static long divide(long upper, long lower, long divisor) {
+    public static long divide(long upper, long lower, long divisor) {
         if (upper == 0 && lower >= 0) {
             return lower / divisor;
         }

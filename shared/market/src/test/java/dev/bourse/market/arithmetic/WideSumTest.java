@@ -1,4 +1,4 @@
-package dev.bourse.state.arithmetic;
+package dev.bourse.market.arithmetic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,6 +43,18 @@ class WideSumTest {
         }
         sum.multiply(Ratio.powerOfTen(1));
         assertThat(sum.value()).isEqualTo(expected.multiply(BigInteger.TEN));
+    }
+
+    @Property
+    void aSumIsComparedExactlyAndSurvivesInItsTwoHalves(@ForAll long left, @ForAll long right, @ForAll long other) {
+        WideSum sum = new WideSum();
+        sum.addProduct(left, right);
+        WideSum copy = sumOf(other);
+        copy.set(sum.upperHalf(), sum.longValue());
+
+        BigInteger expected = BigInteger.valueOf(left).multiply(BigInteger.valueOf(right));
+        assertThat(copy.value()).isEqualTo(expected);
+        assertThat(sum.compare(other)).isEqualTo(expected.compareTo(BigInteger.valueOf(other)));
     }
 
     @Example

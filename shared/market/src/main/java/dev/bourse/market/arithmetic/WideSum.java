@@ -1,8 +1,7 @@
-package dev.bourse.state.arithmetic;
+package dev.bourse.market.arithmetic;
 
 import dev.bourse.market.message.StateField;
-import dev.bourse.state.snapshot.StateBytesReader;
-import dev.bourse.state.snapshot.StateBytesWriter;
+import dev.bourse.market.snapshot.Snapshot;
 import java.math.BigInteger;
 
 /**
@@ -85,6 +84,16 @@ public final class WideSum {
         return low;
     }
 
+    /** The 64 bits above {@link #longValue}. */
+    public long upperHalf() {
+        return high;
+    }
+
+    /** Compares the sum with a number, as {@link Long#compare} does. */
+    public int compare(long number) {
+        return fitsLong() ? Long.compare(low, number) : (overflows == 0 ? high : overflows) < 0 ? -1 : 1;
+    }
+
     /** The whole sum. */
     public BigInteger value() {
         return BigInteger.valueOf(overflows)
@@ -127,6 +136,13 @@ public final class WideSum {
         long distanceHigh = Math.multiplyHigh(left, right) - high - below(target, low);
         long upper = distanceHigh * weight + Math.unsignedMultiplyHigh(distanceLow, weight);
         addWords(upper >> Integer.SIZE, (upper << Integer.SIZE) | ((distanceLow * weight) >>> Integer.SIZE));
+    }
+
+    /** Takes the value of a 128-bit number, for sums that their owner keeps in an array. */
+    public void set(long upperHalf, long lowerHalf) {
+        low = lowerHalf;
+        high = upperHalf;
+        overflows = 0;
     }
 
     /** Takes the value of another sum. */
@@ -216,15 +232,10 @@ public final class WideSum {
         return value >= 0 ? value : ((value >>> 1) | (value & 1)) * 2.0;
     }
 
-    /** Writes the sum. */
-    public void write(StateBytesWriter out) {
-        out.putAll(low, high, overflows);
-    }
-
-    /** Restores a sum. */
-    public void read(StateBytesReader in) {
-        low = in.getLong();
-        high = in.getLong();
-        overflows = in.getLong();
+    /** Saves or loads the sum. */
+    public void transfer(Snapshot snapshot) {
+        low = snapshot.number("low", low);
+        high = snapshot.number("high", high);
+        overflows = snapshot.number("overflows", overflows);
     }
 }

@@ -1,4 +1,4 @@
-package dev.bourse.state.arithmetic;
+package dev.bourse.market.arithmetic;
 
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.StateField;
