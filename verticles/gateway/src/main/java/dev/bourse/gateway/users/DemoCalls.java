@@ -16,6 +16,7 @@ import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.net.InetAddress;
 import java.security.SecureRandom;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -92,7 +93,9 @@ public final class DemoCalls {
 
     private Future<Reply> call(
             Call call, Request request, Principal principal, Map<String, Object> parameters, Map<String, Object> body) {
-        return calls.answer(call, new Request(principal, request.address(), new Fields(parameters), new Fields(body)));
+        // The contract replaces texts by numbers in the maps that it checks.
+        Fields query = new Fields(new HashMap<>(parameters));
+        return calls.answer(call, new Request(principal, request.address(), query, new Fields(new HashMap<>(body))));
     }
 
     private static boolean isLocal(Address address) {
