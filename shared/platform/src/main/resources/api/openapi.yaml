@@ -2949,24 +2949,6 @@ paths:
       responses:
         '204': {description: The instrument was removed}
         default: {$ref: '#/components/responses/Refused'}
-# Messages of WebSocket clients, by the group that answers them and by their type.
-x-messages:
-  gateway:
-    login: {$ref: '#/components/schemas/LoginMessage'}
-    subscribe: {$ref: '#/components/schemas/SubscribeMessage'}
-    unsubscribe: {$ref: '#/components/schemas/PlainMessage'}
-    cancel-on-disconnect: {$ref: '#/components/schemas/CancelOnDisconnectMessage'}
-    call: {$ref: '#/components/schemas/CallMessage'}
-    ping: {$ref: '#/components/schemas/PlainMessage'}
-  marketdata:
-    login: {$ref: '#/components/schemas/MarketLoginMessage'}
-    subscribe: {$ref: '#/components/schemas/MarketSubscriptionMessage'}
-    unsubscribe: {$ref: '#/components/schemas/MarketSubscriptionMessage'}
-    ping: {$ref: '#/components/schemas/PlainMessage'}
-  web:
-    subscribe: {$ref: '#/components/schemas/AnalysisSubscriptionMessage'}
-    unsubscribe: {$ref: '#/components/schemas/AnalysisSubscriptionMessage'}
-    ping: {$ref: '#/components/schemas/PlainMessage'}
 components:
   securitySchemes:
     session: {type: http, scheme: bearer, bearerFormat: JWT, description: Access token of POST /v1/session}
@@ -4000,95 +3982,6 @@ components:
       required: [phase]
       properties:
         phase: {type: string, enum: [pre-open, opening-auction, continuous, halted, closing-auction, closed, volatility-auction]}
-    LoginMessage:
-      description: Logs in a WebSocket client, with an access token or with a signature for GET /v1/stream
-      type: object
-      additionalProperties: false
-      required: [type]
-      properties:
-        type: {type: string, enum: [login]}
-        id: {$ref: '#/components/schemas/MessageId'}
-        token: {type: string, minLength: 1, maxLength: 1024, description: Access token. Not needed with a signature}
-        key: {type: string, minLength: 1, maxLength: 64, description: As the header Bourse-Key}
-        timestamp: {$ref: '#/components/schemas/Whole', description: 'a whole number: as the header Bourse-Timestamp'}
-        nonce: {type: string, minLength: 1, maxLength: 64, description: As the header Bourse-Nonce}
-        signature: {type: string, minLength: 1, maxLength: 128, description: As the header Bourse-Signature}
-    SubscribeMessage:
-      description: Subscribes a WebSocket client to the events of its account
-      type: object
-      additionalProperties: false
-      required: [type]
-      properties:
-        type: {type: string, enum: [subscribe]}
-        id: {$ref: '#/components/schemas/MessageId'}
-        after: {$ref: '#/components/schemas/Whole', description: 'a whole number: the sequence of the last event that you have'}
-        account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: Only this account of your firm}
-    CallMessage:
-      description: Makes a call of the gateway by WebSocket, with the same parameters and body as by HTTP
-      type: object
-      additionalProperties: false
-      required: [type, call]
-      properties:
-        type: {type: string, enum: [call]}
-        id: {$ref: '#/components/schemas/MessageId'}
-        call: {type: string, minLength: 1, maxLength: 64, description: The operationId of the call}
-        parameters: {type: object, description: Parameters of path and query}
-        body: {type: object}
-    MarketLoginMessage:
-      description: Allows a WebSocket client of market data up to 50 levels of a book
-      type: object
-      additionalProperties: false
-      required: [type, token]
-      properties:
-        type: {type: string, enum: [login]}
-        id: {$ref: '#/components/schemas/MessageId'}
-        token: {type: string, minLength: 1, maxLength: 1024, description: Access token or entitlement key}
-    MarketSubscriptionMessage:
-      description: Starts or ends live data of instruments for a WebSocket client
-      type: object
-      additionalProperties: false
-      required: [type, channel, symbol]
-      properties:
-        type: {type: string, enum: [subscribe, unsubscribe]}
-        id: {$ref: '#/components/schemas/MessageId'}
-        channel: {type: string, enum: [book, trades, candles]}
-        symbol: {$ref: '#/components/schemas/SymbolPattern'}
-        depth: {type: integer, format: int64, minimum: 1, maximum: 50, default: 5, description: Price levels on each side of a book}
-        resolution: {type: integer, format: int64, enum: [1, 60, 300, 3600, 86400, 604800, 2592000], default: 60, description: Length of a candle in seconds}
-    AnalysisSubscriptionMessage:
-      description: Starts or ends live states, signals or news of instruments for a WebSocket client
-      type: object
-      additionalProperties: false
-      required: [type, channel, symbol]
-      properties:
-        type: {type: string, enum: [subscribe, unsubscribe]}
-        id: {$ref: '#/components/schemas/MessageId'}
-        channel: {type: string, enum: [states, signals, news]}
-        symbol: {$ref: '#/components/schemas/SymbolPattern'}
-    SymbolPattern:
-      description: a symbol or a pattern of 1 to 64 characters, in which * stands for any characters and ? for one
-      type: string
-      pattern: '^[ -~]{1,64}$'
-    MessageId:
-      description: a text of up to 64 characters that you choose, which the answer repeats
-      type: string
-      maxLength: 64
-    CancelOnDisconnectMessage:
-      description: Cancels the next orders of this connection when it ends
-      type: object
-      additionalProperties: false
-      required: [type]
-      properties:
-        type: {type: string, enum: [cancel-on-disconnect]}
-        id: {$ref: '#/components/schemas/MessageId'}
-        seconds: {type: integer, format: int64, minimum: 5, maximum: 300, default: 10, description: Longest time without a message of the client}
-    PlainMessage:
-      type: object
-      additionalProperties: false
-      required: [type]
-      properties:
-        type: {type: string, enum: [unsubscribe, ping]}
-        id: {$ref: '#/components/schemas/MessageId'}
     DayOverride:
       type: object
       additionalProperties: false
@@ -5252,9 +5145,10 @@ components:
         limit: {type: integer, format: int64, minimum: 1, maximum: 1000000, description: Maximum number of rows. The server may have a lower maximum}
     HistoryRows:
       type: object
-      required: [columns, rows, complete]
+      required: [columns, types, rows, complete]
       properties:
         columns: {type: array, items: {type: string}, description: Names of the columns}
+        types: {type: array, items: {type: string}, description: 'SQL types of the columns, such as VARCHAR or DECIMAL(18,9)'}
         rows: {type: array, items: {type: array, items: {}}, description: The values of each row in the order of the columns}
         complete: {type: boolean, description: 'Whether these are all rows. If not, there were more than the maximum'}
     TradeHistory:

@@ -22,20 +22,21 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
- * The contract of an API, an {@code openapi.yaml}. It checks the requests of HTTP and WebSocket clients. It rejects
- * parameters and fields that are unknown, missing, null or not allowed, and a body that the operation does not take. A
- * misspelt filter therefore never widens a request. Thread-safe.
+ * The contract of an API, from {@code openapi.yaml} and {@code asyncapi.yaml}. It checks the requests of HTTP and
+ * WebSocket clients. It rejects parameters and fields that are unknown, missing, null or not allowed, and a body that
+ * the operation does not take. A misspelt filter therefore never widens a request. Thread-safe.
  */
 public final class Contract {
-    private static final String ALL = "/api/openapi.yaml";
     private static final String JSON = "application/json";
 
     /** The groups of a process share it, because YAML is slow to read. */
     private static @Nullable JsonObject parsed;
 
+    private static @Nullable AsyncApi sockets;
+
     private final JsonObject document;
     private final Map<String, Operation> operations = new LinkedHashMap<>();
-    private final Map<String, Schema> messages = new LinkedHashMap<>();
+    private final Map<String, Schema> messages;
 
     /**
      * An operation of the contract.
@@ -57,9 +58,15 @@ public final class Contract {
             @Nullable Schema body,
             boolean bodyRequired) {}
 
-    /** Reads the operations, and the messages of WebSocket clients under {@code x-messages}. */
+    /** The contract of an API without a WebSocket. */
     public Contract(JsonObject document) {
+        this(document, Map.of());
+    }
+
+    /** @param messages the schemas of the messages that clients of its WebSocket can send, by their type */
+    public Contract(JsonObject document, Map<String, Schema> messages) {
         this.document = document;
+        this.messages = messages;
         JsonObject paths = document.getJsonObject("paths");
         for (String path : paths.fieldNames()) {
             JsonObject methods = paths.getJsonObject(path);
@@ -68,10 +75,6 @@ public final class Contract {
                 operations.put(operation.id(), operation);
             }
         }
-        JsonObject clientMessages = document.getJsonObject("x-messages", new JsonObject());
-        clientMessages
-                .fieldNames()
-                .forEach(type -> messages.put(type, Schema.of(document, clientMessages.getJsonObject(type))));
     }
 
     /**
@@ -90,18 +93,29 @@ public final class Contract {
 
     private static synchronized JsonObject parse() throws IOException {
         if (parsed == null) {
-            try (InputStream in = Contract.class.getResourceAsStream(ALL)) {
-                if (in == null) {
-                    throw new IOException(ALL + " is missing from the class path");
-                }
-                Map<String, Object> fields = new Yaml(new SafeConstructor(new LoaderOptions())).load(in);
-                parsed = new JsonObject(new JsonObject(fields).encode());
-            }
+            JsonObject calls = readYaml("/api/openapi.yaml");
+            sockets = new AsyncApi(readYaml("/api/asyncapi.yaml"), calls);
+            parsed = calls;
         }
         return parsed;
     }
 
-    /** The part of the contract whose calls and messages a group answers. */
+    private static JsonObject readYaml(String resource) throws IOException {
+        try (InputStream in = Contract.class.getResourceAsStream(resource)) {
+            if (in == null) {
+                throw new IOException(resource + " is missing from the class path");
+            }
+            Map<String, Object> fields = new Yaml(new SafeConstructor(new LoaderOptions())).load(in);
+            return new JsonObject(new JsonObject(fields).encode());
+        }
+    }
+
+    /** The contract of all WebSockets. It is known once {@link #readAll} has succeeded. */
+    public static synchronized AsyncApi sockets() {
+        return Objects.requireNonNull(sockets, "the contract has not been read");
+    }
+
+    /** The part of the result of {@link #readAll} whose calls and messages a group answers. */
     public static Contract of(JsonObject all, String group) {
         JsonObject part = all.copy();
         JsonObject paths = part.getJsonObject("paths");
@@ -112,8 +126,7 @@ public final class Contract {
                 paths.remove(path);
             }
         }
-        JsonObject messages = part.getJsonObject("x-messages", new JsonObject());
-        return new Contract(part.put("x-messages", messages.getJsonObject(group, new JsonObject())));
+        return new Contract(part, sockets().requestsOf(group));
     }
 
     /** The whole contract as JSON. */

@@ -130,9 +130,12 @@ public final class HistoryDatabase implements AutoCloseable {
     private static void write(ResultSet rows, long max, RowWriter out) throws SQLException, IOException {
         int columns = rows.getMetaData().getColumnCount();
         List<String> names = new ArrayList<>(columns);
+        List<String> types = new ArrayList<>(columns);
         for (int column = 1; column <= columns; column++) {
             names.add(rows.getMetaData().getColumnLabel(column));
+            types.add(rows.getMetaData().getColumnTypeName(column));
         }
+        out.types(types);
         out.columns(names);
         long written = 0;
         boolean more = rows.next();

@@ -6,9 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes rows as one JSON object with the names of the columns and an array for each row. */
+/** Writes rows as one JSON object with the names and types of the columns and an array for each row. */
 public final class JsonRows implements RowWriter {
     private final Appendable out;
+    private List<String> types = List.of();
     private String separator = "\n";
 
     public JsonRows(Appendable out) {
@@ -16,9 +17,16 @@ public final class JsonRows implements RowWriter {
     }
 
     @Override
+    public void types(List<String> types) {
+        this.types = types;
+    }
+
+    @Override
     public void columns(List<String> names) throws IOException {
         out.append("{\"columns\": ")
                 .append(new JsonArray(new ArrayList<>(names)).encode())
+                .append(", \"types\": ")
+                .append(new JsonArray(new ArrayList<>(types)).encode())
                 .append(", \"rows\": [");
     }
 

@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Receives the rows of a result in order. */
 public interface RowWriter {
+    /** Receives the SQL types of the columns, such as {@code DECIMAL(18,9)}, before their names. */
+    default void types(List<String> types) {}
+
     /** Receives the names of the columns, before the first row. */
     void columns(List<String> names) throws IOException;
 

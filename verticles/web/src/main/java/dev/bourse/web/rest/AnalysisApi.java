@@ -108,6 +108,9 @@ public final class AnalysisApi {
             chat.addTo(operations);
             Router router = Router.router(vertx);
             router.get("/openapi.json").handler(context -> Responses.send(context, Reply.ok(all)));
+            router.get("/asyncapi.json")
+                    .handler(context ->
+                            Responses.send(context, Reply.ok(Contract.sockets().document())));
             router.post(PREFIX + "/news").handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));
             router.post(ChatService.PREFIX + "/*")
                     .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.Schema;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
@@ -20,19 +21,20 @@ import org.junit.jupiter.api.Test;
 
 /** Each message gets an answer or a problem with the id of the message. */
 class SocketServerTest {
-    private static final JsonObject CONTRACT = new JsonObject("""
-        {"paths": {}, "x-messages": {
-          "ping": {"type": "object"},
-          "greet": {"type": "object", "additionalProperties": false, "required": ["name"], "properties": {
-            "type": {"type": "string"}, "id": {"type": "string"}, "name": {"type": "string"}}}}}\
-        """);
+    private static final JsonObject NO_CALLS = JsonObject.of("paths", JsonObject.of());
+    private static final Map<String, Schema> MESSAGES = Map.of(
+            "ping", Schema.of(NO_CALLS, JsonObject.of("type", "object")),
+            "greet", Schema.of(NO_CALLS, new JsonObject("""
+                {"type": "object", "additionalProperties": false, "required": ["name"], "properties": {
+                  "type": {"type": "string"}, "id": {"type": "string"}, "name": {"type": "string"}}}
+                """)));
 
     private final List<Promise<Reply>> pending = new ArrayList<>();
     private final FakeSink sink = new FakeSink();
     private final PrometheusTelemetry telemetry = new PrometheusTelemetry();
     private final SocketServer<String> server = new SocketServer<>(
             "test",
-            new Contract(CONTRACT),
+            new Contract(NO_CALLS, MESSAGES),
             new SocketServer.Limits(10, 1_000_000, Duration.ofSeconds(10)),
             () -> 0,
             telemetry,

@@ -1,0 +1,628 @@
+# The WebSockets of Bourse. The servers check each message of a client against its payload here, and serve this
+# document at /asyncapi.json, together with the schemas that it takes from openapi.yaml.
+asyncapi: 3.0.0
+info:
+  title: Bourse WebSockets
+  version: 1.0.0
+  description: >-
+    Each message is one JSON object in a text frame, and its field type says what it is. Prices and quantities are decimal texts, and times
+    are microseconds since 1970 UTC, as in the REST API of /openapi.json. Only the channel page differs. The server refuses a field that it
+    does not know. A client must ignore unknown fields and messages, because later versions add some. The actions are those of the server.
+  license:
+    name: Apache-2.0
+defaultContentType: application/json
+servers:
+  run:
+    host: localhost:8080
+    protocol: ws
+    description: Address of ./bourse run
+
+channels:
+  account:
+    address: /v1/stream
+    x-group: gateway
+    title: Orders and their events
+    description: >-
+      A client logs in, subscribes to the events of its account, and can make each call of the gateway. The server closes a connection with
+      1003 after a binary message, 4001 without a login in 10 s, 4002 when the session or key has ended, 4008 if the client reads too slowly,
+      and 4009 if a client that cancels on disconnect sends nothing in time.
+    messages:
+      login:
+        summary: Logs in with an access token, or with a signature for GET /v1/stream. Repeat it before the token expires
+        payload:
+          type: object
+          additionalProperties: false
+          required: [type]
+          properties:
+            type: {type: string, enum: [login]}
+            id: {$ref: '#/components/schemas/MessageId'}
+            token: {type: string, minLength: 1, maxLength: 1024, description: Access token. Not needed with a signature}
+            key: {type: string, minLength: 1, maxLength: 64, description: As the header Bourse-Key}
+            timestamp: {$ref: 'openapi.yaml#/components/schemas/Whole', description: 'a whole number: as the header Bourse-Timestamp'}
+            nonce: {type: string, minLength: 1, maxLength: 64, description: As the header Bourse-Nonce}
+            signature: {type: string, minLength: 1, maxLength: 128, description: As the header Bourse-Signature}
+        examples:
+          - payload: {type: login, id: '1', token: eyJ...}
+      subscribe:
+        summary: Requests the events of the account after a sequence, or else new ones
+        payload:
+          type: object
+          additionalProperties: false
+          required: [type]
+          properties:
+            type: {type: string, enum: [subscribe]}
+            id: {$ref: '#/components/schemas/MessageId'}
+            after: {$ref: 'openapi.yaml#/components/schemas/Whole', description: 'a whole number: the sequence of the last event that you have'}
+            account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: Only this account of your firm}
+        examples:
+          - payload: {type: subscribe, id: '2', after: 1042}
+      unsubscribe:
+        summary: Ends the events
+        payload:
+          type: object
+          additionalProperties: false
+          required: [type]
+          properties:
+            type: {type: string, enum: [unsubscribe]}
+            id: {$ref: '#/components/schemas/MessageId'}
+      cancelOnDisconnect:
+        summary: Cancels the next orders of this connection when it ends
+        payload:
+          type: object
+          additionalProperties: false
+          required: [type]
+          properties:
+            type: {type: string, enum: [cancel-on-disconnect]}
+            id: {$ref: '#/components/schemas/MessageId'}
+            seconds: {type: integer, format: int64, minimum: 5, maximum: 300, default: 10, description: Longest time without a message of the client}
+      call:
+        summary: Makes a call of the gateway, with the same parameters and body as by HTTP
+        payload:
+          type: object
+          additionalProperties: false
+          required: [type, call]
+          properties:
+            type: {type: string, enum: [call]}
+            id: {$ref: '#/components/schemas/MessageId'}
+            call: {type: string, minLength: 1, maxLength: 64, description: The operationId of the call}
+            parameters: {type: object, description: Parameters of path and query}
+            body: {type: object}
+        examples:
+          - payload: {type: call, id: '3', call: placeOrder, body: {symbol: AERO01, side: buy, orderType: limit, price: '10.05', quantity: '3'}}
+          - payload: {type: call, id: '4', call: cancelOrder, parameters: {id: '17'}}
+      ping: {$ref: '#/components/messages/ping'}
+      answer: {$ref: '#/components/messages/answer'}
+      problem: {$ref: '#/components/messages/problem'}
+      pong: {$ref: '#/components/messages/pong'}
+      event:
+        summary: What has happened to an order. Events come once and in order, before or after the answer to their call
+        payload:
+          allOf:
+            - {type: object, required: [type], properties: {type: {type: string, enum: [event]}}}
+            - {$ref: 'openapi.yaml#/components/schemas/AccountEvent'}
+      heartbeat:
+        summary: Comes each second during a subscription
+        payload:
+          type: object
+          required: [type, time, sequence]
+          properties:
+            type: {type: string, enum: [heartbeat]}
+            time: {$ref: 'openapi.yaml#/components/schemas/Timestamp'}
+            sequence: {type: integer, format: int64, description: The client has all events up to this sequence}
+
+  marketData:
+    address: /v1/marketdata/stream
+    x-group: marketdata
+    title: Order books, trades and candles of the exchange
+    description: >-
+      It needs no login for up to 5 levels of a book. The server queues nothing for a slow client: it sends a whole book in place of changes,
+      and reports missed trades. It closes a connection with 1003 after a binary message, 4002 when the token for deeper books has expired,
+      and 4008 if the client reads nothing for 30 s.
+    messages:
+      login:
+        summary: Allows up to 50 levels of a book
+        payload:
+          type: object
+          additionalProperties: false
+          required: [type, token]
+          properties:
+            type: {type: string, enum: [login]}
+            id: {$ref: '#/components/schemas/MessageId'}
+            token: {type: string, minLength: 1, maxLength: 1024, description: Access token or entitlement key}
+      subscription:
+        summary: Starts or ends live data of instruments
+        payload:
+          type: object
+          additionalProperties: false
+          required: [type, channel, symbol]
+          properties:
+            type: {type: string, enum: [subscribe, unsubscribe]}
+            id: {$ref: '#/components/schemas/MessageId'}
+            channel: {type: string, enum: [book, trades, candles]}
+            symbol: {$ref: '#/components/schemas/SymbolPattern'}
+            depth: {type: integer, format: int64, minimum: 1, maximum: 50, default: 5, description: Price levels on each side of a book}
+            resolution: {type: integer, format: int64, enum: [1, 60, 300, 3600, 86400, 604800, 2592000], default: 60, description: Length of a candle in seconds}
+        examples:
+          - payload: {type: subscribe, id: '1', channel: book, symbol: AERO01, depth: 5}
+          - payload: {type: subscribe, id: '2', channel: trades, symbol: AERO*}
+      ping: {$ref: '#/components/messages/ping'}
+      answer: {$ref: '#/components/messages/answer'}
+      problem: {$ref: '#/components/messages/problem'}
+      pong: {$ref: '#/components/messages/pong'}
+      book:
+        summary: The whole order book. It comes first, and again after changes were left out
+        payload:
+          allOf:
+            - {type: object, required: [type, tickSize, lotSize], properties: {type: {type: string, enum: [book]}}}
+            - {$ref: '#/components/schemas/BookMessage'}
+      change:
+        summary: The levels that have changed since the sequence previous
+        payload:
+          allOf:
+            - {type: object, required: [type, previous], properties: {type: {type: string, enum: [change]}}}
+            - {$ref: '#/components/schemas/BookMessage'}
+      trades:
+        summary: New trades of an instrument, oldest first
+        payload:
+          type: object
+          required: [type, symbol, trades]
+          properties:
+            type: {type: string, enum: [trades]}
+            symbol: {type: string}
+            trades: {type: array, items: {$ref: 'openapi.yaml#/components/schemas/Trade'}}
+      candle:
+        summary: A candle. It comes again as long as it grows
+        payload:
+          allOf:
+            - type: object
+              required: [type, symbol, resolution, complete]
+              properties:
+                type: {type: string, enum: [candle]}
+                symbol: {type: string}
+                resolution: {type: integer, format: int64, description: Length in seconds}
+                complete: {type: boolean, description: Whether the candle is final}
+            - {$ref: 'openapi.yaml#/components/schemas/Candle'}
+      missed: {$ref: '#/components/messages/missed'}
+
+  analysis:
+    address: /v1/analysis/stream
+    x-group: web
+    title: States, signals and news
+    description: It needs no login. A slow client gets the newest state of each instrument, and is told of the signals and news that it missed.
+    messages:
+      subscription:
+        summary: Starts or ends live states, signals or news of instruments
+        payload:
+          type: object
+          additionalProperties: false
+          required: [type, channel, symbol]
+          properties:
+            type: {type: string, enum: [subscribe, unsubscribe]}
+            id: {$ref: '#/components/schemas/MessageId'}
+            channel: {type: string, enum: [states, signals, news]}
+            symbol: {$ref: '#/components/schemas/SymbolPattern'}
+        examples:
+          - payload: {type: subscribe, id: '1', channel: states, symbol: BANK*}
+      ping: {$ref: '#/components/messages/ping'}
+      answer: {$ref: '#/components/messages/answer'}
+      problem: {$ref: '#/components/messages/problem'}
+      pong: {$ref: '#/components/messages/pong'}
+      states:
+        summary: The newest states of the instruments that have changed
+        payload:
+          type: object
+          required: [type, states]
+          properties:
+            type: {type: string, enum: [states]}
+            states: {type: array, items: {$ref: '#/components/schemas/StateRow'}}
+      signals:
+        summary: New signals, in order for each instrument and engine
+        payload:
+          type: object
+          required: [type, signals]
+          properties:
+            type: {type: string, enum: [signals]}
+            signals: {type: array, items: {$ref: 'openapi.yaml#/components/schemas/Signal'}}
+      news:
+        summary: New items that name a matching symbol
+        payload:
+          type: object
+          required: [type, news]
+          properties:
+            type: {type: string, enum: [news]}
+            news: {type: array, items: {$ref: 'openapi.yaml#/components/schemas/NewsItem'}}
+      missed: {$ref: '#/components/messages/missed'}
+
+  page:
+    address: /eventbus/websocket
+    title: The feed of the page
+    description: >-
+      The event bus bridge of Vert.x, which SockJS also carries at /eventbus. It is made for the page of Bourse and changes with it, so
+      programs should use the channel analysis. Prices and sizes are whole numbers with the decimals of their instrument, and times are
+      milliseconds since 1970 UTC. The page registers an address, sends its view, and then gets 1 to 10 frames a second.
+    messages:
+      register:
+        summary: Opens the address of the frames. To unregister it closes the connection
+        payload:
+          type: object
+          required: [type, address]
+          properties:
+            type: {type: string, enum: [register, unregister]}
+            address: {type: string, pattern: '^frames\.[0-9a-f-]{36}$', description: 'frames. and a random UUID, which is the client of all requests'}
+      request:
+        summary: Describes all visible panels, or confirms frames
+        payload:
+          type: object
+          required: [type, address, body]
+          properties:
+            type: {type: string, enum: [send]}
+            address: {type: string, enum: [bourse.view]}
+            replyAddress: {type: string, description: Address of the reply. Without it a success has none}
+            body:
+              oneOf:
+                - {$ref: '#/components/schemas/PageView'}
+                - type: object
+                  required: [op, client, sequence]
+                  properties:
+                    op: {type: string, enum: [acknowledge]}
+                    client: {type: string}
+                    sequence: {type: integer, format: int64, description: The page has all frames up to this one. At most 15 can be unconfirmed}
+      ping:
+        summary: Has no answer
+        payload: {type: object, required: [type], properties: {type: {type: string, enum: [ping]}}}
+      frame:
+        summary: What has changed in the view
+        payload:
+          type: object
+          required: [type, address, body]
+          properties:
+            type: {type: string, enum: [rec]}
+            address: {type: string}
+            body: {$ref: '#/components/schemas/PageFrame'}
+      reply:
+        summary: A request was accepted
+        payload:
+          type: object
+          required: [type, address, body]
+          properties:
+            type: {type: string, enum: [rec]}
+            address: {type: string, description: The replyAddress of the request}
+            body: {type: object, required: [ok], properties: {ok: {type: boolean}}}
+      failure:
+        summary: A message was refused. If it had no replyAddress, the failure has only the body
+        payload:
+          type: object
+          required: [type]
+          properties:
+            type: {type: string, enum: [err]}
+            body: {type: string}
+            address: {type: string, description: The replyAddress of the request}
+            failureCode: {type: integer, enum: [400, 403], description: '400 for a wrong value, 403 for a message that is not allowed'}
+            failureType: {type: string, enum: [RECIPIENT_FAILURE]}
+            message: {type: string}
+
+operations:
+  accountRequests:
+    action: receive
+    channel: {$ref: '#/channels/account'}
+    messages:
+      - {$ref: '#/channels/account/messages/login'}
+      - {$ref: '#/channels/account/messages/subscribe'}
+      - {$ref: '#/channels/account/messages/unsubscribe'}
+      - {$ref: '#/channels/account/messages/cancelOnDisconnect'}
+      - {$ref: '#/channels/account/messages/call'}
+      - {$ref: '#/channels/account/messages/ping'}
+  accountMessages:
+    action: send
+    channel: {$ref: '#/channels/account'}
+    messages:
+      - {$ref: '#/channels/account/messages/answer'}
+      - {$ref: '#/channels/account/messages/problem'}
+      - {$ref: '#/channels/account/messages/pong'}
+      - {$ref: '#/channels/account/messages/event'}
+      - {$ref: '#/channels/account/messages/heartbeat'}
+  marketDataRequests:
+    action: receive
+    channel: {$ref: '#/channels/marketData'}
+    messages:
+      - {$ref: '#/channels/marketData/messages/login'}
+      - {$ref: '#/channels/marketData/messages/subscription'}
+      - {$ref: '#/channels/marketData/messages/ping'}
+  marketDataMessages:
+    action: send
+    channel: {$ref: '#/channels/marketData'}
+    messages:
+      - {$ref: '#/channels/marketData/messages/answer'}
+      - {$ref: '#/channels/marketData/messages/problem'}
+      - {$ref: '#/channels/marketData/messages/pong'}
+      - {$ref: '#/channels/marketData/messages/book'}
+      - {$ref: '#/channels/marketData/messages/change'}
+      - {$ref: '#/channels/marketData/messages/trades'}
+      - {$ref: '#/channels/marketData/messages/candle'}
+      - {$ref: '#/channels/marketData/messages/missed'}
+  analysisRequests:
+    action: receive
+    channel: {$ref: '#/channels/analysis'}
+    messages:
+      - {$ref: '#/channels/analysis/messages/subscription'}
+      - {$ref: '#/channels/analysis/messages/ping'}
+  analysisMessages:
+    action: send
+    channel: {$ref: '#/channels/analysis'}
+    messages:
+      - {$ref: '#/channels/analysis/messages/answer'}
+      - {$ref: '#/channels/analysis/messages/problem'}
+      - {$ref: '#/channels/analysis/messages/pong'}
+      - {$ref: '#/channels/analysis/messages/states'}
+      - {$ref: '#/channels/analysis/messages/signals'}
+      - {$ref: '#/channels/analysis/messages/news'}
+      - {$ref: '#/channels/analysis/messages/missed'}
+  pageRequests:
+    action: receive
+    channel: {$ref: '#/channels/page'}
+    messages:
+      - {$ref: '#/channels/page/messages/register'}
+      - {$ref: '#/channels/page/messages/request'}
+      - {$ref: '#/channels/page/messages/ping'}
+  pageMessages:
+    action: send
+    channel: {$ref: '#/channels/page'}
+    messages:
+      - {$ref: '#/channels/page/messages/frame'}
+      - {$ref: '#/channels/page/messages/reply'}
+      - {$ref: '#/channels/page/messages/failure'}
+
+components:
+  messages:
+    ping:
+      summary: Requests a pong, which shows that the connection is alive
+      payload:
+        type: object
+        additionalProperties: false
+        required: [type]
+        properties:
+          type: {type: string, enum: [ping]}
+          id: {$ref: '#/components/schemas/MessageId'}
+    pong:
+      summary: The answer to a ping
+      correlationId: {location: $message.payload#/id}
+      payload:
+        type: object
+        required: [type, id]
+        properties:
+          type: {type: string, enum: [pong]}
+          id: {type: string, description: 'The id of the ping, or empty'}
+    answer:
+      summary: A message was executed. The answers to calls can come in another order than the calls
+      correlationId: {location: $message.payload#/id}
+      payload:
+        type: object
+        required: [type, id, status, body]
+        properties:
+          type: {type: string, enum: [answer]}
+          id: {type: string, description: 'The id of the message, or empty'}
+          status: {type: integer, format: int64, description: As in HTTP}
+          body:
+            type: object
+            description: >-
+              For a call, its answer in the REST API. A login gets user and role, or the largest depth. A subscription gets the sequence after
+              which events follow, or the number of matching instruments of the analysis.
+    problem:
+      summary: A message was refused
+      correlationId: {location: $message.payload#/id}
+      payload:
+        type: object
+        required: [type, id, problem]
+        properties:
+          type: {type: string, enum: [problem]}
+          id: {type: string, description: 'The id of the message, or empty'}
+          problem: {$ref: 'openapi.yaml#/components/schemas/Problem'}
+          retryAfter: {type: integer, format: int64, description: Seconds to wait before the next attempt}
+    missed:
+      summary: Items were left out, because the client was slow. The field with the name of the channel has their number. Read them by REST
+      payload:
+        type: object
+        required: [type, channel]
+        properties:
+          type: {type: string, enum: [missed]}
+          channel: {type: string, enum: [trades, signals, news]}
+          symbol: {type: string, description: Only for trades}
+          trades: {type: integer, format: int64}
+          signals: {type: integer, format: int64, description: It includes signals that the client has not selected}
+          news: {type: integer, format: int64}
+      examples:
+        - payload: {type: missed, channel: signals, signals: 120}
+
+  schemas:
+    MessageId:
+      description: a text of up to 64 characters that you choose, which the answer repeats
+      type: string
+      maxLength: 64
+    SymbolPattern:
+      description: a symbol or a pattern of 1 to 64 characters, in which * stands for any characters and ? for one
+      type: string
+      pattern: '^[ -~]{1,64}$'
+    BookMessage:
+      description: An order book as a whole, or its changes. In a change, the quantity 0 removes a level
+      type: object
+      required: [symbol, depth, sequence, time, phase, bids, asks]
+      properties:
+        symbol: {type: string}
+        depth: {type: integer, format: int64}
+        previous: {type: integer, format: int64, description: Sequence of the book to which a change applies}
+        sequence: {type: integer, format: int64, description: Version of the book}
+        time: {$ref: 'openapi.yaml#/components/schemas/Timestamp'}
+        phase: {$ref: 'openapi.yaml#/components/schemas/Phase'}
+        tickSize: {$ref: 'openapi.yaml#/components/schemas/DecimalText', description: With a whole book only}
+        lotSize: {$ref: 'openapi.yaml#/components/schemas/DecimalText', description: With a whole book only}
+        conflated: {type: integer, format: int64, description: Number of changes that were left out before this whole book}
+        hash:
+          description: The hash that the core of the exchange computed of its best levels at this sequence
+          type: object
+          required: [levels, value]
+          properties:
+            levels: {type: integer, format: int64}
+            value: {type: string, pattern: '^[0-9a-f]{8}$'}
+        auction:
+          description: Result of the auction if it ended now. Missing outside auctions
+          type: object
+          required: [price, volume, surplus]
+          properties:
+            price: {$ref: 'openapi.yaml#/components/schemas/DecimalText'}
+            volume: {$ref: 'openapi.yaml#/components/schemas/DecimalText'}
+            surplus: {$ref: 'openapi.yaml#/components/schemas/DecimalText', description: Quantity that would remain. Negative for sell orders}
+        bids: {type: array, items: {$ref: '#/components/schemas/LevelTuple'}, description: Highest price first}
+        asks: {type: array, items: {$ref: '#/components/schemas/LevelTuple'}, description: Lowest price first}
+    LevelTuple:
+      description: 'Price, quantity and number of orders'
+      type: array
+      minItems: 3
+      maxItems: 3
+      items: [{$ref: 'openapi.yaml#/components/schemas/DecimalText'}, {$ref: 'openapi.yaml#/components/schemas/DecimalText'}, {type: integer, format: int64}]
+    StateRow:
+      description: The state of an instrument, with the columns of states.csv. Unknown values are missing
+      type: object
+      required: [symbol, sequence, time]
+      properties:
+        symbol: {type: string}
+        sequence: {type: integer, format: int64}
+        time: {$ref: 'openapi.yaml#/components/schemas/Timestamp'}
+        last: {$ref: 'openapi.yaml#/components/schemas/DecimalText'}
+      additionalProperties: {type: [string, number]}
+    PageView:
+      description: It replaces the view before. A window or chart that keeps its id gets only what it does not have yet
+      type: object
+      required: [op, client]
+      properties:
+        op: {type: string, enum: [view]}
+        client: {type: string}
+        windows:
+          type: array
+          maxItems: 32
+          items:
+            description: A range of the rows that match a search, or the rows of symbols
+            type: object
+            required: [id]
+            properties:
+              id: {type: integer}
+              search: {type: string, maxLength: 32}
+              sort: {type: string, enum: [symbol, last, change, volume, time]}
+              descending: {type: boolean}
+              offset: {type: integer, minimum: 0}
+              limit: {type: integer, minimum: 0, maximum: 200}
+              symbols: {type: array, maxItems: 200, items: {type: string}}
+        charts:
+          type: array
+          maxItems: 16
+          items:
+            type: object
+            required: [id, symbol, period]
+            properties:
+              id: {type: integer}
+              symbol: {type: string}
+              period: {type: string, description: Such as 5m or 500t}
+              indicators: {type: string, description: 'Up to 8, such as rsi:14,sma:20'}
+        signals: {type: boolean}
+        summary: {type: boolean}
+    PageFrame:
+      type: object
+      required: [type, sequence, time, skipped, live]
+      properties:
+        type: {type: string, enum: [frame]}
+        sequence: {type: integer, format: int64, description: '1, 2, 3 and so on, without gaps'}
+        time: {type: integer, format: int64, description: Time of the server in milliseconds}
+        skipped: {type: integer, format: int64, description: Frames that were left out because the page was slow}
+        live: {type: boolean, description: False if no tick has arrived for 5 s}
+        windows:
+          type: array
+          items:
+            type: object
+            required: [id, total, offset, instruments]
+            properties:
+              id: {type: integer}
+              total: {type: integer}
+              offset: {type: integer}
+              instruments:
+                type: array
+                items:
+                  description: 'Id, symbol, decimals of prices and decimals of sizes'
+                  type: array
+                  minItems: 4
+                  maxItems: 4
+                  items: [{type: integer}, {type: string}, {type: integer}, {type: integer}]
+        rows:
+          type: array
+          items:
+            description: 'Id, time, last, open, high, low, volume, vwap, trades and the class of the newest signal. Unknown values are null'
+            type: array
+            minItems: 10
+            maxItems: 10
+            items: {type: [integer, string, 'null']}
+        charts:
+          type: array
+          items:
+            type: object
+            required: [id]
+            properties:
+              id: {type: integer}
+              symbol: {type: string}
+              period: {type: string}
+              error: {type: string, description: Why there are no bars}
+              replace: {type: boolean, description: 'Whether the bars replace all earlier ones, and not only those with the same start'}
+              priceDecimals: {type: integer}
+              sizeDecimals: {type: integer}
+              indicators:
+                type: array
+                items:
+                  type: object
+                  required: [name, unit, columns]
+                  properties:
+                    name: {type: string}
+                    unit: {type: string, enum: [price, distance, percent, volume]}
+                    columns: {type: array, items: {type: string}}
+              bars:
+                type: array
+                items:
+                  description: 'Start, open, high, low, close, volume, trades, buy volume, sell volume, vwap, and the columns of the indicators'
+                  type: array
+                  minItems: 7
+                  items: {type: [number, 'null']}
+        signals:
+          type: array
+          items:
+            type: object
+            required: [sequence, time, symbol, engine, version, class, strength]
+            properties:
+              sequence: {type: integer, format: int64}
+              time: {type: integer, format: int64}
+              symbol: {type: string}
+              engine: {type: string}
+              version: {type: [string, integer]}
+              class: {type: string}
+              strength: {type: integer, description: 'In 1/10,000'}
+              price: {type: integer, format: int64}
+              priceDecimals: {type: integer}
+        signalsSkipped: {type: integer, format: int64}
+        summary:
+          description: The whole market, once a second. Changes are basis points since the open
+          type: object
+          required: [tradesPerSecond, instruments, advancing, declining]
+          properties:
+            tradesPerSecond: {type: integer, format: int64}
+            instruments: {type: integer}
+            advancing: {type: integer}
+            declining: {type: integer}
+            index:
+              type: object
+              required: [level, change]
+              properties:
+                level: {type: integer, format: int64, description: In 1/100}
+                change: {type: integer, format: int64}
+            best: {$ref: '#/components/schemas/PageMover'}
+            worst: {$ref: '#/components/schemas/PageMover'}
+    PageMover:
+      type: object
+      required: [symbol, change]
+      properties:
+        symbol: {type: string}
+        change: {type: integer, format: int64}
