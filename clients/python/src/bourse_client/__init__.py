@@ -1,23 +1,26 @@
-"""The Python client of Bourse: one file, without dependencies, for Python 3.9 and newer.
+"""The Python client of Bourse. It has no dependencies, and runs on Python 3.9 and newer.
 
-    from bourse import Bourse
+    from bourse_client import Bourse
 
-    bourse = Bourse(user="alice", password="correct horse battery")
+    bourse = Bourse.demo("http://localhost:8080")
     print(bourse.buy("AERO01", 10))                   # at the market
     print(bourse.buy("AERO01", 10, price="22.15"))    # at 22.15 or better
-    for trade in bourse.trades("AERO01"):             # each trade from now on
-        print(trade["price"], trade["quantity"])
 
-Prices and quantities can be text, int or Decimal. Answers are those of the REST API: decimal numbers
-are text, times are microseconds since 1970 UTC. frame() makes a pandas table of them.
+Prices and quantities can be text, int or Decimal. Times can be a datetime, a pandas Timestamp, ISO 8601
+text or microseconds since 1970. A time without a zone is in UTC. Answers are those of the REST API:
+decimal numbers are text, and times are microseconds. frame() makes a pandas table of them.
 """
+
+from __future__ import annotations
 
 import base64
 import hashlib
 import hmac
 import http.client
 import json
+import numbers
 import os
+import re
 import secrets
 import socket
 import ssl
@@ -25,20 +28,35 @@ import struct
 import threading
 import time
 import urllib.parse
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from datetime import date, datetime, timedelta, timezone
 from decimal import Decimal
+from typing import TYPE_CHECKING, Any, Literal, Union
+
+if TYPE_CHECKING:
+    import pandas
 
 __all__ = ["Bourse", "Problem", "frame"]
+
+Json = dict[str, Any]
+Number = Union[str, int, Decimal]
+Time = Union[datetime, date, str, int]
+Side = Literal["buy", "sell"]
 
 _UNKNOWN_OUTCOME = 504
 _NOTHING_DONE = (429, 503)
 _DECISIVE = (400, 404, 409, 422)  # They say whether a command was executed, even after a lost connection.
 _HEARTBEAT_SECONDS = 30
+_EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
+_TIMES = re.compile(r"time|start|.*Time")
+# Fields that name something. They can consist of digits, as the symbols of Seoul and Tokyo do.
+_NAMES = re.compile(r"symbol|base|quote|asset|id|.*Id|match|reference|name|user|vendor|engine|version|class|headline")
 
 
 class Problem(Exception):
     """An error of the API. `code` is stable, `field` names the wrong field if there is one."""
 
-    def __init__(self, status, code, detail, field=None):
+    def __init__(self, status: int, code: str, detail: str, field: str | None = None) -> None:
         super().__init__(f"{code}: {detail}")
         self.status, self.code, self.detail, self.field = status, code, detail, field
 
@@ -50,39 +68,43 @@ class Bourse:
     market data. A request is repeated for up to `timeout` seconds if that is safe.
     """
 
-    def __init__(self, url="http://localhost:8080", user=None, password=None, key=None, secret=None, timeout=30.0):
+    def __init__(self, url: str = "http://localhost:8080", user: str | None = None, password: str | None = None,
+                 key: str | None = None, secret: str | None = None, timeout: float = 30.0) -> None:
         self._url = urllib.parse.urlsplit(url)
         if self._url.scheme not in ("http", "https") or not self._url.hostname:
             raise ValueError(f"url: {url!r} is not allowed, allowed is an address such as http://localhost:8080")
-        self._user, self._password, self._key, self._secret = user, password, key, secret
+        self._user, self._password, self._key, self._secret = user, password, key, secret or ""
         self._timeout = timeout
         self._connections = threading.local()
         self._lock = threading.Lock()
-        self._tokens = None
+        self._tokens: Json = {}
         self._refresh_at = 0.0
+
+    @classmethod
+    def demo(cls, url: str = "http://localhost:8080") -> Bourse:
+        """Creates a demo account with play money and signs in. The server must be on this machine."""
+        bourse = cls(url)
+        bourse._keep(bourse.call("POST", "/v1/demo"))
+        return bourse
 
     # --- market data ------------------------------------------------------------------------------
 
-    def instruments(self):
+    def instruments(self) -> list[Json]:
         """All instruments with the statistics of the day."""
-        found = []
-        while True:
-            page = self.call("GET", "/v1/marketdata/instruments", offset=len(found), limit=1000)
-            found += page["instruments"]
-            if len(found) >= page["total"] or not page["instruments"]:
-                return found
+        return self._all("/v1/marketdata/instruments", "instruments")
 
-    def book(self, symbol, depth=5):
+    def book(self, symbol: str, depth: int = 5) -> Json:
         """The order book: `bids` and `asks`, the best level first."""
         return self.call("GET", "/v1/marketdata/orderBook/L2", symbol=symbol, depth=depth)
 
-    def candles(self, symbol, resolution=60, limit=500, start=None, end=None):
+    def candles(self, symbol: str, resolution: int = 60, limit: int = 500,
+                start: Time | None = None, end: Time | None = None) -> list[Json]:
         """Candles of `resolution` seconds, oldest first."""
-        return self.call(
+        return list(self.call(
             "GET", "/v1/marketdata/candles",
-            symbol=symbol, resolution=resolution, limit=limit, startTime=start, endTime=end)["candles"]
+            symbol=symbol, resolution=resolution, limit=limit, startTime=start, endTime=end)["candles"])
 
-    def trades(self, symbol, after=None):
+    def trades(self, symbol: str, after: str | int | None = None) -> Iterator[Json]:
         """Yields each trade once and in order: from now on, or after the trade with the id `after`."""
         if after is None:
             newest = self.call("GET", "/v1/marketdata/trades", symbol=symbol, limit=1)["trades"]
@@ -109,7 +131,7 @@ class Bourse:
             except (OSError, http.client.HTTPException):
                 wait.sleep()
 
-    def _trades_after(self, symbol, last):
+    def _trades_after(self, symbol: str, last: int) -> Iterator[Json]:
         while True:
             page = self.call("GET", "/v1/marketdata/trades", symbol=symbol, after=last, limit=1000)["trades"]
             if not page:
@@ -117,9 +139,14 @@ class Bourse:
             yield from page
             last = int(page[-1]["id"])
 
+    def query(self, sql: str, limit: int | None = None) -> Json:
+        """Queries the history with one SELECT. The answer has `columns`, `types`, `rows` and `complete`."""
+        return self.call("POST", "/v1/history/query", _given(sql=sql, limit=limit), repeatable=True)
+
     # --- subscriptions ----------------------------------------------------------------------------
 
-    def subscribe(self, channel, *patterns, missed=None):
+    def subscribe(self, channel: Literal["states", "signals", "news", "trades"], *patterns: str,
+                  missed: Callable[[], object] | None = None) -> Iterator[Json]:
         """Yields the "states", "signals", "news" or "trades" of all symbols that match a pattern such as "BANK*".
 
         It connects again by itself. A slow loop gets only the newest state of each instrument. If other
@@ -149,51 +176,63 @@ class Bourse:
 
     # --- trading ----------------------------------------------------------------------------------
 
-    def buy(self, symbol, quantity=None, price=None, **fields):
+    def buy(self, symbol: str, quantity: Number | None = None, price: Number | None = None, **fields: Any) -> Json:
         """Buys at the market, or at `price` or better. `fields` are further fields of POST /v1/order."""
         return self.place(symbol, "buy", quantity, price, **fields)
 
-    def sell(self, symbol, quantity=None, price=None, **fields):
+    def sell(self, symbol: str, quantity: Number | None = None, price: Number | None = None, **fields: Any) -> Json:
         """Sells at the market, or at `price` or better."""
         return self.place(symbol, "sell", quantity, price, **fields)
 
-    def place(self, symbol, side, quantity=None, price=None, **fields):
+    def place(self, symbol: str, side: Side,
+              quantity: Number | None = None, price: Number | None = None, **fields: Any) -> Json:
         """Places an order. It is placed once, even if the connection breaks: it has a clientOrderId."""
         return self.call("POST", "/v1/order", _order(symbol, side, quantity, price, **fields), repeatable=True)
 
-    def preview(self, symbol, side, quantity=None, price=None, **fields):
+    def preview(self, symbol: str, side: Side,
+                quantity: Number | None = None, price: Number | None = None, **fields: Any) -> Json:
         """A dry run: what the order would do now. It changes nothing."""
-        return self.call("POST", "/v1/order/preview", _order(symbol, side, quantity, price, **fields), repeatable=True)
+        return self.call("POST", "/v1/orders/preview", _order(symbol, side, quantity, price, **fields), repeatable=True)
 
-    def batch(self, *commands):
+    def batch(self, *commands: Json) -> list[Json]:
         """Executes up to 20 commands in order, with no other command in between, and returns their results.
 
         A command is {"place": order}, {"replace": {"id": ..., "price": ...}} or {"cancel": {"id": ...}}.
         """
-        commands = [{"place": _order(**each["place"])} if "place" in each else each for each in commands]
-        return self.call("POST", "/v1/orders/batch", {"commands": commands})["results"]
+        completed = [{"place": _order(**each["place"])} if "place" in each else each for each in commands]
+        return list(self.call("POST", "/v1/orders/batch", {"commands": completed})["results"])
 
-    def cancel_after(self, seconds, account=None):
+    def cancel_after(self, seconds: int, account: int | None = None) -> Json:
         """The dead man's switch: cancels all orders unless it is called again in time. 0 turns it off."""
-        return self.call("POST", "/v1/orders/cancel-after", {"seconds": seconds}, repeatable=True, account=account)
+        return self.call("POST", "/v1/orders/cancelAfter", {"seconds": seconds}, repeatable=True, account=account)
 
-    def cancel(self, order, account=None):
+    def replace(self, order: str | int, quantity: Number | None = None, price: Number | None = None,
+                account: int | None = None, **fields: Any) -> Json:
+        """Changes an open order. What you leave out stays. The quantity includes the filled part."""
+        return self.call("PUT", _path_of(order), _given(quantity=quantity, price=price, **fields), account=account)
+
+    def cancel(self, order: str | int, account: int | None = None) -> Json:
         """Cancels an order by its id."""
-        return self.call("DELETE", f"/v1/order/{urllib.parse.quote(str(order), safe=':')}", account=account)
+        return self.call("DELETE", _path_of(order), account=account)
 
-    def orders(self, **query):
+    def cancel_all(self, symbol: str | None = None, account: int | None = None) -> int:
+        """Cancels all open orders, or those in one instrument, and returns their number."""
+        path = "/v1/orders/all" if symbol is None else "/v1/orders"
+        return int(self.call("DELETE", path, symbol=symbol, account=account)["cancelledOrders"])
+
+    def orders(self, **query: Any) -> list[Json]:
         """A page of open orders by id, the oldest first. `query` are the parameters of GET /v1/orders."""
-        return self.call("GET", "/v1/orders", **query)["orders"]
+        return list(self.call("GET", "/v1/orders", **query)["orders"])
 
-    def positions(self, account=None):
+    def positions(self, account: int | None = None) -> Json:
         """What the account traded and has open, by instrument."""
         return self.call("GET", "/v1/positions", account=account)
 
-    def latency(self, seconds=10):
+    def latency(self, seconds: int = 10) -> dict[str, Json]:
         """The latency of each hop of an order and of a tick in the last 1, 10 or 60 seconds, by the hop's name."""
         return {hop["hop"]: hop for hop in self.call("GET", "/v1/system/latency", seconds=seconds)["hops"]}
 
-    def events(self, after=None):
+    def events(self, after: int | None = None) -> Iterator[Json]:
         """Yields what happens to the account's orders, each event once: from now on, or after a sequence."""
         wait = _Backoff()
         while True:
@@ -220,33 +259,28 @@ class Bourse:
 
     # --- firms ------------------------------------------------------------------------------------
 
-    def accounts(self, **query):
+    def accounts(self, **query: Any) -> list[Json]:
         """All accounts of the firm that the user can read. Pass a number as `account` to the methods above."""
-        found, after = [], None
-        while True:
-            page = self.call("GET", "/v1/accounts", after=after, limit=1000, **query)
-            found += page["accounts"]
-            after = page.get("next")
-            if after is None:
-                return found
+        return self._all("/v1/accounts", "accounts", **query)
 
-    def allocate(self, account, symbol, side, quantities):
+    def allocate(self, account: int, symbol: str, side: Side, quantities: Mapping[int, Number]) -> list[Json]:
         """Allocates trades of a block account, and returns the results. `quantities` is {receiver: quantity}."""
         parts = [{"receiver": receiver, "quantity": quantity, "reference": secrets.token_hex(16)}
                  for receiver, quantity in quantities.items()]
         body = {"account": account, "symbol": symbol, "side": side, "allocations": parts}
-        return self.call("POST", "/v1/allocations", body, repeatable=True)["results"]
+        return list(self.call("POST", "/v1/allocations", body, repeatable=True)["results"])
 
     # --- any call ---------------------------------------------------------------------------------
 
-    def call(self, method, path, body=None, repeatable=None, **query):
+    def call(self, method: str, path: str, body: Json | None = None, repeatable: bool | None = None,
+             **query: Any) -> Json:
         """Makes any call of the API and returns its answer. Raises Problem if it fails.
 
         `repeatable` says that the call can be sent again if its outcome is unknown. GET calls can.
         """
-        query = {name: value for name, value in query.items() if value is not None}
+        query = {name: _parameter(value) for name, value in _given(**query).items()}
         target = path + ("?" + urllib.parse.urlencode(query) if query else "")
-        data = b"" if body is None else json.dumps(body, default=_text).encode()
+        data = b"" if body is None else json.dumps(body, default=_plain).encode()
         again = method == "GET" if repeatable is None else repeatable
         end = time.monotonic() + self._timeout
         wait = _Backoff()
@@ -257,10 +291,10 @@ class Bourse:
             try:
                 status, headers, answer = self._request(method, target, data)
                 if status < 400:
-                    return json.loads(answer) if answer else None
+                    return dict(json.loads(answer)) if answer else {}
                 if status == 401 and self._tokens and not signed_in_again:
                     # The session has ended, for example because the gateway was restarted.
-                    self._tokens, self._refresh_at, signed_in_again = None, 0.0, True
+                    self._refresh_at, signed_in_again = 0.0, True
                     continue
                 problem = _problem(status, _object(answer))
                 if status in _NOTHING_DONE or (status == _UNKNOWN_OUTCOME and again):
@@ -276,7 +310,16 @@ class Bourse:
                 raise problem
             wait.sleep(pause)
 
-    def _request(self, method, target, data, signed=True):
+    def _all(self, path: str, name: str, **query: Any) -> list[Json]:
+        page = self.call("GET", path, limit=1000, **query)
+        found = list(page[name])
+        while "next" in page:
+            page = self.call("GET", path, limit=1000, **{**query, "after": page["next"]})
+            found += page[name]
+        return found
+
+    def _request(self, method: str, target: str, data: bytes,
+                 signed: bool = True) -> tuple[int, http.client.HTTPMessage, bytes]:
         headers = {"Content-Type": "application/json"} if data else {}
         if signed:
             headers.update(self._authorisation(method, target, data))
@@ -289,77 +332,96 @@ class Bourse:
             self._connections.open = connection
         return response.status, response.headers, answer
 
-    def _connect(self):
+    def _connect(self) -> http.client.HTTPConnection:
         kind = http.client.HTTPSConnection if self._url.scheme == "https" else http.client.HTTPConnection
-        return kind(self._url.hostname, self._url.port, timeout=self._timeout)
+        return kind(str(self._url.hostname), self._url.port, timeout=self._timeout)
 
     # --- signing in -------------------------------------------------------------------------------
 
-    def _authorisation(self, method, target, data):
+    def _authorisation(self, method: str, target: str, data: bytes) -> dict[str, str]:
         if self._key:
             timestamp, nonce, signature = self._signature(method, target, data)
             return {"Bourse-Key": self._key, "Bourse-Timestamp": timestamp, "Bourse-Nonce": nonce,
                     "Bourse-Signature": signature}
-        return {"Authorization": "Bearer " + self._token()} if self._user else {}
+        return {"Authorization": "Bearer " + self._token()} if self._user or self._tokens else {}
 
-    def _login(self):
+    def _login(self) -> dict[str, str]:
         if self._key:
             timestamp, nonce, signature = self._signature("GET", "/v1/stream", b"")
             return {"key": self._key, "timestamp": timestamp, "nonce": nonce, "signature": signature}
         return {"token": self._token()}
 
-    def _signature(self, method, target, data):
-        timestamp, nonce = str(time.time_ns() // 1_000_000), secrets.token_urlsafe(16)
+    def _signature(self, method: str, target: str, data: bytes) -> tuple[str, str, str]:
+        timestamp, nonce = str(time.time_ns() // 1_000), secrets.token_urlsafe(16)
         text = "\n".join([method, target, timestamp, nonce, hashlib.sha256(data).hexdigest()])
         key = base64.urlsafe_b64decode(self._secret + "=" * (-len(self._secret) % 4))
         digest = hmac.new(key, text.encode(), hashlib.sha256).digest()
         return timestamp, nonce, base64.urlsafe_b64encode(digest).decode().rstrip("=")
 
-    def _token(self):
+    def _token(self) -> str:
         with self._lock:
             if time.monotonic() >= self._refresh_at:
-                self._tokens = self._renewed()
-                self._refresh_at = time.monotonic() + 0.7 * self._tokens["expiresIn"]
-            return self._tokens["accessToken"]
+                self._keep(self._renewed())
+            return str(self._tokens["accessToken"])
 
-    def _renewed(self):
+    def _keep(self, tokens: Json) -> None:
+        self._tokens, self._refresh_at = tokens, time.monotonic() + 0.7 * tokens["expiresInSeconds"]
+
+    def _renewed(self) -> Json:
         if self._tokens:
             status, _, answer = self._session("PUT", {"refreshToken": self._tokens["refreshToken"]})
             if status < 400:
-                return json.loads(answer)
+                return _object(answer)
+            if self._user is None:
+                raise _problem(status, _object(answer))
         status, _, answer = self._session("POST", {"user": self._user, "password": self._password})
         if status >= 400:
             raise _problem(status, _object(answer))
-        return json.loads(answer)
+        return _object(answer)
 
-    def _session(self, method, body):
+    def _session(self, method: str, body: Json) -> tuple[int, http.client.HTTPMessage, bytes]:
         return self._request(method, "/v1/session", json.dumps(body).encode(), signed=False)
 
 
-def frame(rows):
-    """A pandas table of candles, trades or instruments, with numbers and times. It needs pandas."""
+def frame(rows: Iterable[Json] | Json) -> pandas.DataFrame:
+    """A pandas table of candles, trades, orders or instruments, or of the answer of `query`. It needs pandas.
+
+    Decimal numbers become floats, and times become Timestamps in UTC. Symbols and ids stay text.
+    """
     import pandas
 
-    table = pandas.DataFrame(rows)
-    for name in table.columns:
-        if name in ("time", "start") or name.endswith("Time"):
-            table[name] = pandas.to_datetime(table[name], unit="us", utc=True)
-        elif name != "id" and table[name].map(lambda value: isinstance(value, str)).all():
-            numbers = pandas.to_numeric(table[name], errors="coerce")
-            table[name] = table[name] if numbers.isna().any() else numbers
+    if isinstance(rows, dict):
+        table = pandas.DataFrame(rows["rows"], columns=rows["columns"])
+        for place, kind in enumerate(rows["types"]):  # by place, because a query can repeat a name
+            if kind.startswith(("TIMESTAMP", "DATE")) and not kind.endswith("]"):
+                table.isetitem(place, pandas.to_datetime(table.iloc[:, place], format="ISO8601", utc=True).array)
+            elif kind.startswith("DECIMAL") and not kind.endswith("]"):
+                table.isetitem(place, table.iloc[:, place].astype(float).array)
+        return table
+    table = pandas.DataFrame(list(rows))
+    for name, column in table.items():
+        known = column.dropna()
+        if _TIMES.fullmatch(str(name)):
+            table[name] = pandas.to_datetime(column.astype("Int64"), unit="us", utc=True)
+        elif not _NAMES.fullmatch(str(name)) and all(_is_decimal(value) for value in known):
+            table[name] = column.astype(float)
     return table
+
+
+def _is_decimal(value: object) -> bool:
+    return isinstance(value, str) and re.fullmatch(r"-?(0|[1-9]\d*)(\.\d+)?", value) is not None
 
 
 class _Backoff:
     """Pauses that grow to 5 s until something succeeds."""
 
-    def __init__(self):
+    def __init__(self) -> None:
         self.reset()
 
-    def reset(self):
+    def reset(self) -> None:
         self._next = 0.1
 
-    def sleep(self, least=0.0):
+    def sleep(self, least: float = 0.0) -> None:
         time.sleep(max(least, self._next * (0.5 + secrets.randbelow(500) / 1000)))
         self._next = min(5.0, 2 * self._next)
 
@@ -367,7 +429,7 @@ class _Backoff:
 class _Stream:
     """A WebSocket (RFC 6455) whose messages are JSON objects. Iterate over it to receive them."""
 
-    def __init__(self, url, path):
+    def __init__(self, url: urllib.parse.SplitResult, path: str) -> None:
         port = url.port or (443 if url.scheme == "https" else 80)
         raw = socket.create_connection((url.hostname, port), timeout=_HEARTBEAT_SECONDS)
         if url.scheme == "https":
@@ -386,19 +448,19 @@ class _Stream:
                 raise Problem(status, "no-websocket", f"{path} answered with status {status}")
             raise ConnectionError(f"{path} answered with status {status}")
 
-    def __enter__(self):
+    def __enter__(self) -> _Stream:
         return self
 
-    def __exit__(self, *failure):
+    def __exit__(self, *failure: object) -> None:
         self.close()
 
-    def close(self):
+    def close(self) -> None:
         self._socket.close()
 
-    def send(self, message):
-        self._frame(0x1, json.dumps(message, default=_text).encode())
+    def send(self, message: Json) -> None:
+        self._frame(0x1, json.dumps(message, default=_plain).encode())
 
-    def __iter__(self):
+    def __iter__(self) -> Iterator[Json]:
         text = b""
         while True:
             try:
@@ -421,7 +483,7 @@ class _Stream:
                     yield json.loads(text)
                     text = b""
 
-    def _read(self):
+    def _read(self) -> tuple[int, int, bytes]:
         first = self._bytes(1, start=True)[0]
         length = self._bytes(1)[0] & 0x7F
         if length == 126:
@@ -430,7 +492,7 @@ class _Stream:
             length = struct.unpack(">Q", self._bytes(8))[0]
         return first & 0x80, first & 0x0F, self._bytes(length)
 
-    def _bytes(self, count, start=False):
+    def _bytes(self, count: int, start: bool = False) -> bytes:
         data = b""
         while len(data) < count:
             try:
@@ -444,7 +506,7 @@ class _Stream:
             data += more
         return data
 
-    def _frame(self, kind, data):
+    def _frame(self, kind: int, data: bytes) -> None:
         length = len(data)
         head = bytes([0x80 | kind])
         if length < 126:
@@ -457,13 +519,34 @@ class _Stream:
         self._socket.sendall(head + mask + bytes(byte ^ mask[i % 4] for i, byte in enumerate(data)))
 
 
-def _text(value):
+def _plain(value: object) -> str | int:
+    """What the API takes for a value that JSON does not know."""
     if isinstance(value, Decimal):
         return format(value, "f")
-    raise TypeError(f"{value!r} is not allowed, allowed are text, int and Decimal")
+    if isinstance(value, datetime):
+        return ((value if value.tzinfo else value.replace(tzinfo=timezone.utc)) - _EPOCH) // timedelta(microseconds=1)
+    if isinstance(value, date):
+        return value.isoformat()
+    if isinstance(value, numbers.Integral):  # numpy's, from a table
+        return int(value)
+    raise TypeError(f"{value!r} is not allowed, allowed are text, int, Decimal, date and datetime")
 
 
-def _object(answer):
+def _parameter(value: object) -> object:
+    if isinstance(value, bool):
+        return str(value).lower()
+    return _plain(value) if isinstance(value, (Decimal, date)) else value
+
+
+def _given(**fields: Any) -> Json:
+    return {name: value for name, value in fields.items() if value is not None}
+
+
+def _path_of(order: str | int) -> str:
+    return "/v1/orders/" + urllib.parse.quote(str(order), safe=":")
+
+
+def _object(answer: bytes) -> Json:
     try:
         content = json.loads(answer)
         return content if isinstance(content, dict) else {}
@@ -471,13 +554,13 @@ def _object(answer):
         return {}
 
 
-def _order(symbol, side, quantity=None, price=None, **fields):
+def _order(symbol: str, side: Side, quantity: Number | None = None, price: Number | None = None, **fields: Any) -> Json:
     order = {
         "symbol": symbol, "side": side, "quantity": quantity, "price": price,
         "orderType": "market" if price is None else "limit", "clientOrderId": secrets.token_hex(16), **fields}
-    return {name: value for name, value in order.items() if value is not None}
+    return _given(**order)
 
 
-def _problem(status, content):
+def _problem(status: int, content: Json) -> Problem:
     return Problem(status, content.get("code", "http-error"), content.get("detail", f"status {status}"),
                    content.get("field"))

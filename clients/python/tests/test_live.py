@@ -1,17 +1,18 @@
-"""Tests the client with a running exchange.
+"""Tests the installed client with a running exchange that has demo accounts.
 
-    BOURSE_URL=http://localhost:8080 BOURSE_USER=alice BOURSE_PASSWORD=... python3 test_bourse.py
-
-The user needs a verified account with some money.
+    BOURSE_URL=http://localhost:8080 python3 -m unittest discover tests
 """
 
 import itertools
 import os
 import threading
+import time
 import unittest
 from decimal import Decimal
 
-from bourse import Bourse, Problem
+import pandas
+
+from bourse_client import Bourse, Problem, frame
 
 URL = os.environ.get("BOURSE_URL", "http://localhost:8080")
 SYMBOL = "AERO01"
@@ -19,7 +20,7 @@ SYMBOL = "AERO01"
 
 class BourseTest(unittest.TestCase):
     public = Bourse(URL)
-    trader = Bourse(URL, user=os.environ["BOURSE_USER"], password=os.environ["BOURSE_PASSWORD"])
+    trader = Bourse.demo(URL)
 
     def test_everybody_reads_the_market(self):
         self.assertIn(SYMBOL, [instrument["symbol"] for instrument in self.public.instruments()])
@@ -33,6 +34,40 @@ class BourseTest(unittest.TestCase):
         self.assertEqual(first["id"], second["id"])
         self.assertEqual([first["id"]], [order["id"] for order in self.trader.orders()])
         self.assertEqual("7", self.trader.cancel("client:twice")["cancelledQuantity"])
+
+    def test_an_order_is_replaced_and_all_are_cancelled(self):
+        order = self.trader.buy(SYMBOL, 7, price="1.00")
+        self.trader.buy("BANK01", 7, price="1.00")
+        self.trader.buy("BANK02", 7, price="1.00")
+        self.trader.replace(order["id"], quantity=5, price="1.01")
+        self.assertEqual([("5", "1.01")], [(o["quantity"], o["price"]) for o in self.trader.orders(symbol=SYMBOL)])
+        self.assertEqual(1, self.trader.cancel_all(SYMBOL))
+        self.assertEqual(2, self.trader.cancel_all())
+        self.assertEqual([], self.trader.orders())
+
+    def test_a_user_signs_in_with_a_password(self):
+        credentials = {"user": f"py{time.time_ns()}", "password": "a long enough password"}
+        self.public.call("POST", "/v1/user", credentials)
+        self.assertEqual([], Bourse(URL, **credentials).call("GET", "/v1/keys")["keys"])
+
+    def test_times_can_be_timestamps(self):
+        start = frame(self.public.candles(SYMBOL, resolution=1))["start"].iloc[0]
+        for same in (start, start.tz_convert("Asia/Seoul"), start.tz_localize(None), start.to_pydatetime()):
+            candles = self.public.candles(SYMBOL, resolution=1, start=same, end=same + pandas.Timedelta(seconds=1))
+            self.assertEqual([start], list(frame(candles)["start"]))
+
+    def test_a_frame_keeps_symbols_and_ids_as_text(self):
+        table = frame([{"symbol": "005930", "orderId": "7", "price": "1.50", "time": 1_772_461_800_000_001},
+                       {"symbol": "7203", "orderId": "8"}])
+        self.assertEqual(["005930", "7", 1.5, pandas.Timestamp("2026-03-02T14:30:00.000001Z")], list(table.iloc[0]))
+        self.assertEqual(["7203", "8"], list(table.iloc[1].dropna()))
+
+    def test_a_frame_takes_the_rows_of_a_query(self):
+        table = frame(self.trader.query(
+            "SELECT '005930' AS symbol, '7203' AS other, 1.50 AS price, 3 AS trades, DATE '2026-03-02' AS day,"
+            " unnest([TIMESTAMP '2026-03-02 14:30:00', TIMESTAMP '2026-03-02 14:30:00.25']) AS at"))
+        self.assertEqual(["005930", "7203", 1.5, 3, pandas.Timestamp("2026-03-02T00:00Z")], list(table.iloc[0])[:5])
+        self.assertEqual(pandas.Timedelta(milliseconds=250), table["at"][1] - table["at"][0])
 
     def test_a_dry_run_a_batch_and_the_dead_mans_switch(self):
         order = {"symbol": SYMBOL, "side": "buy", "price": "1.00", "amount": "5.50", "clientOrderId": "batch"}
@@ -67,7 +102,7 @@ class BourseTest(unittest.TestCase):
                 self.assertRegex(item["symbol"], "1$|^A")
 
     def test_a_key_signs_requests(self):
-        key = self.trader.call("POST", "/v1/key", {"label": "test", "scopes": ["read"]})
+        key = self.trader.call("POST", "/v1/keys", {"label": "test", "scopes": ["read"]})
         program = Bourse(URL, key=key["key"], secret=key["secret"])
         self.assertIn("positions", program.positions())
         with self.assertRaises(Problem) as refused:
@@ -78,7 +113,3 @@ class BourseTest(unittest.TestCase):
         with self.assertRaises(Problem) as refused:
             self.trader.buy(SYMBOL, "-1")
         self.assertEqual((400, "quantity"), (refused.exception.status, refused.exception.field))
-
-
-if __name__ == "__main__":
-    unittest.main()
