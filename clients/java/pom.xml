@@ -12,6 +12,15 @@
 
   <artifactId>bourse-client</artifactId>
   <name>Bourse Java client</name>
+  <description>Trades on a Bourse exchange through its binary gateway</description>
+  <licenses>
+    <license><name>Apache-2.0</name></license>
+  </licenses>
+
+  <properties>
+    <!-- The programs of members need not run on the newest Java. -->
+    <maven.compiler.release>17</maven.compiler.release>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -21,7 +30,43 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <resource>
+        <directory>../..</directory>
+        <includes><include>LICENSE</include></includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
+    </resources>
     <plugins>
+      <!-- A pom without our parent, for the projects of others. The jar contains it. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <configuration>
+          <flattenMode>oss</flattenMode>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+          <flattenedPomFilename>bourse-client.pom</flattenedPomFilename>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>prepare-package</phase>
+            <goals><goal>flatten</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- A library has no main class, and no class path of this machine. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive combine.self="override">
+            <manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest>
+            <manifestEntries><Automatic-Module-Name>dev.bourse.client</Automatic-Module-Name></manifestEntries>
+          </archive>
+        </configuration>
+      </plugin>
       <!-- The codecs of src/main/resources/protocol/binary.xml. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

@@ -51,6 +51,7 @@ public final class BinaryClient implements AutoCloseable {
     private final MessageHeaderEncoder sentHeader = new MessageHeaderEncoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private long requestId;
+    private long answered;
     private volatile long subscription = -1;
     private volatile long sequence = NEW_EVENTS;
 
@@ -156,20 +157,39 @@ public final class BinaryClient implements AutoCloseable {
             case HeartbeatDecoder.TEMPLATE_ID -> sendHeartbeat();
             case ConfirmedDecoder.TEMPLATE_ID -> {
                 ConfirmedDecoder confirmed = new ConfirmedDecoder().wrapAndApplyHeader(received, 0, header);
-                if (confirmed.requestId() == subscription) {
+                answered = confirmed.requestId();
+                if (answered == subscription) {
                     sequence = confirmed.sequence();
                 }
                 listener.onConfirmed(confirmed);
             }
-            case PreviewedDecoder.TEMPLATE_ID ->
-                listener.onPreviewed(new PreviewedDecoder().wrapAndApplyHeader(received, 0, header));
-            case RejectedDecoder.TEMPLATE_ID ->
-                listener.onRejected(new RejectedDecoder().wrapAndApplyHeader(received, 0, header));
+            case PreviewedDecoder.TEMPLATE_ID -> {
+                PreviewedDecoder previewed = new PreviewedDecoder().wrapAndApplyHeader(received, 0, header);
+                answered = previewed.requestId();
+                listener.onPreviewed(previewed);
+            }
+            case RejectedDecoder.TEMPLATE_ID -> {
+                RejectedDecoder rejected = new RejectedDecoder().wrapAndApplyHeader(received, 0, header);
+                answered = rejected.requestId();
+                listener.onRejected(rejected);
+            }
             case LogoutDecoder.TEMPLATE_ID -> {
                 LogoutDecoder logout = new LogoutDecoder().wrapAndApplyHeader(received, 0, header);
                 throw new EOFException(logout.reason() + ": " + logout.detail());
             }
             default -> receiveEvent(listener);
+        }
+    }
+
+    /**
+     * Receives messages until the listener has handled the answer to a request. The events of the request can come
+     * later.
+     *
+     * @param request the id of a request whose answer has not been received yet
+     */
+    public void await(long request, BinaryListener listener) throws IOException {
+        while (answered != request) {
+            receive(listener);
         }
     }
 
