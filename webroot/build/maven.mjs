@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 
 /*
@@ -13,6 +13,8 @@ const LEAST_NODE = [20, 19];
 const PAGE = 'target/classes/webroot';
 const SUITE = 'target/test/webroot/test/browser/harness/suite.js';
 const SUITE_FLAGS = ['--enable-source-maps', '--test-reporter=spec', '--test-force-exit'];
+const CLIENT = '../clients/typescript';
+const CONTRACTS = '../shared/platform/src/main/resources/api';
 const PAGE_INPUTS = [
     'package.json',
     'package-lock.json',
@@ -22,7 +24,7 @@ const PAGE_INPUTS = [
     'public',
     'src',
     'build',
-    '../clients/typescript/src',
+    `${CLIENT}/src`,
     '../docs/reference/settings.md',
 ];
 const TEST_INPUTS = [
@@ -31,25 +33,32 @@ const TEST_INPUTS = [
     'tsconfig.tools.json',
     'test',
     'tools',
-    '../clients/typescript/package.json',
-    '../clients/typescript/tsconfig.json',
-    '../clients/typescript/test',
+    ...['package.json', 'tsconfig.json', 'tsconfig.test.json', 'build', 'test'].map((name) => join(CLIENT, name)),
+    CONTRACTS,
 ];
 
 const STEPS = /** @type {Record<string, () => void>} */ ({
     page: () => {
         modules();
-        unlessSame('page', PAGE_INPUTS, existsSync(join(PAGE, 'index.html')), () => {
-            npx('tsc', '-p', 'tsconfig.json');
-            npx('vite', 'build', '--logLevel', 'warn');
-        });
+        unlessSame('page', PAGE_INPUTS, existsSync(join(PAGE, 'index.html')), () =>
+            npx('vite', 'build', '--logLevel', 'warn'),
+        );
+    },
+    // The types of the API. Only checks and tests need them, because Vite drops all types.
+    contract: () => {
+        modules(CLIENT);
+        const inputs = [CONTRACTS, `${CLIENT}/build`, `${CLIENT}/package-lock.json`];
+        unlessSame('contract', inputs, existsSync(`${CLIENT}/src/contract.ts`), () =>
+            npm('run', '--silent', '--prefix', CLIENT, 'contract'),
+        );
     },
     test: () => {
         modules();
+        STEPS['contract']?.();
         unlessSame('test', TEST_INPUTS, true, () => {
             npm('run', '--silent', 'format:check');
-            npx('tsc', '-p', 'tsconfig.tools.json');
-            npx('tsc', '-p', '../clients/typescript', '--noEmit');
+            npm('run', '--silent', 'check');
+            npm('run', '--silent', '--prefix', CLIENT, 'test');
             npm('run', '--silent', 'test');
         });
     },
@@ -87,11 +96,12 @@ function checkNode() {
     }
 }
 
-/** Installs the packages of the lock file. */
-function modules() {
-    const inputs = ['package.json', 'package-lock.json', '.npmrc'];
-    unlessSame('modules', inputs, existsSync('node_modules/.package-lock.json'), () =>
-        npm('ci', '--no-audit', '--no-fund', '--loglevel=error'),
+/** Installs the packages of the lock file in a folder. */
+function modules(folder = '.') {
+    const inputs = ['package.json', 'package-lock.json', '.npmrc'].map((name) => join(folder, name));
+    const exists = existsSync(join(folder, 'node_modules/.package-lock.json'));
+    unlessSame(`modules-${basename(resolve(folder))}`, inputs, exists, () =>
+        npm('ci', '--prefix', folder, '--no-audit', '--no-fund', '--loglevel=error'),
     );
 }
 
@@ -127,6 +137,7 @@ function filesOf(path) {
         return [path];
     }
     return readdirSync(path)
+        .filter((name) => name !== 'contract.ts') // generated
         .sort()
         .flatMap((name) => filesOf(join(path, name)));
 }

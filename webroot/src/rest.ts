@@ -1,45 +1,11 @@
-import { Bourse, pathOf } from '../../clients/typescript/src/bourse.ts';
+import { Bourse, pathOf, type Schema } from '../../clients/typescript/src/bourse.ts';
 import type { SignalPart } from './frame/wire.ts';
 import { decimalsOf, parseDecimal } from './format/number.ts';
 
 /* Requests of the REST API. Prices and sizes are decimal texts. Unknown values are absent. */
 
-export interface SessionStatistics {
-  readonly start?: number;
-  readonly open?: string;
-  readonly high?: string;
-  readonly low?: string;
-  readonly last?: string;
-  readonly change?: string;
-  readonly volume?: string;
-  readonly vwap?: string;
-  readonly trades?: number;
-}
-
-export interface Average {
-  readonly kind: 'simple' | 'exponential';
-  readonly period: string;
-  readonly price?: string;
-}
-
-export interface RestTick {
-  readonly time: number;
-  readonly price: string;
-  readonly quantity: string;
-}
-
-export type RestSignal = Omit<SignalPart, 'price' | 'priceDecimals'> & { readonly price?: string };
-
-export interface InstrumentState {
-  readonly symbol: string;
-  readonly time?: number;
-  readonly session?: SessionStatistics;
-  readonly quote?: { readonly bid?: string; readonly ask?: string; readonly mid?: string; readonly spread?: string };
-  readonly averages?: readonly Average[];
-  readonly index?: { readonly return?: number; readonly relative?: number };
-  readonly ticks?: readonly RestTick[];
-  readonly signals?: readonly RestSignal[];
-}
+export type InstrumentState = Schema<'State'>;
+export type NewsItem = Schema<'NewsItem'>;
 
 /** Calls without a user. Panels that need an answer ask again by themselves. */
 export const server = new Bourse(undefined, { timeout: 0 });
@@ -61,12 +27,12 @@ export interface Configuration {
 }
 
 export async function fetchConfiguration(): Promise<Configuration> {
-  return server.call('GET', 'config.json');
+  return server.call('GET', 'config.json') as Promise<Configuration>;
 }
 
 export async function fetchState(symbol: string, abort: AbortSignal): Promise<InstrumentState> {
-  const path = `v1/analysis/states/${encodeURIComponent(symbol)}`;
-  const state = await server.call<InstrumentState>('GET', path, undefined, { signal: abort });
+  const path = `v1/analysis/states/${encodeURIComponent(symbol)}` as const;
+  const state = await server.call('GET', path, undefined, { signal: abort });
   const { session, ticks, signals } = state;
   return {
     ...state,
@@ -79,19 +45,8 @@ export async function fetchState(symbol: string, abort: AbortSignal): Promise<In
 /** Returns the newest signals of all instruments or of one, oldest first, in the form of frames. */
 export async function fetchSignals(limit: number, symbol?: string): Promise<readonly SignalPart[]> {
   const path = pathOf('v1/analysis/signals', { limit, ...(symbol === undefined ? {} : { symbol }) });
-  const answer = await server.call<{ signals: readonly RestSignal[] }>('GET', path);
+  const answer = await server.call('GET', path);
   return answer.signals.map((signal) => asSignalPart({ ...signal, time: millis(signal.time) })).reverse();
-}
-
-export interface NewsItem {
-  readonly vendor: string;
-  readonly id: string;
-  readonly time: number;
-  readonly symbols: readonly string[];
-  readonly headline: string;
-  readonly summary?: string;
-  readonly url?: string;
-  readonly simulated: boolean;
 }
 
 /** Returns the news of an instrument or of all, newest first. */
@@ -101,11 +56,11 @@ export async function fetchNews(
   abort: AbortSignal,
 ): Promise<readonly NewsItem[]> {
   const path = pathOf('v1/analysis/news', symbol === undefined ? { limit } : { symbol, limit });
-  const { items } = await server.call<{ items: readonly NewsItem[] }>('GET', path, undefined, { signal: abort });
+  const { items } = await server.call('GET', path, undefined, { signal: abort });
   return items.map((item) => ({ ...item, time: millis(item.time) }));
 }
 
-export function asSignalPart(signal: RestSignal): SignalPart {
+export function asSignalPart(signal: Schema<'Signal'>): SignalPart {
   const { price: text, ...rest } = signal;
   const priceDecimals = text === undefined ? 0 : decimalsOf(text);
   const price = text === undefined ? undefined : parseDecimal(text, priceDecimals);

@@ -43,11 +43,11 @@ async function trade(page: Page, url: string): Promise<void> {
   const buy = (order: object): Promise<unknown> =>
     page.request.post('/v1/order', { headers, data: { side: 'buy', ...order }, failOnStatusCode: true });
   const bourse = new Bourse(url);
-  const { instruments } = await bourse.call<{ instruments: { symbol: string }[] }>('GET', '/v1/instruments');
+  const { instruments } = await bourse.call('GET', '/v1/instruments');
   for (const { symbol } of instruments.filter((_, index) => index % 23 === 0).slice(0, 5)) {
     const { bids } = await bourse.call('GET', `/v1/marketdata/orderBook/L2?symbol=${symbol}&depth=10`);
     await buy({ symbol, orderType: 'market', quantity: '30' });
-    await buy({ symbol, orderType: 'limit', quantity: '20', price: bids.at(-1).price });
+    await buy({ symbol, orderType: 'limit', quantity: '20', price: bids.at(-1)?.price });
   }
 }
 

@@ -5,9 +5,7 @@ import { EventStream, type EventStreamListener } from './event-stream.ts';
 import { Firm } from './firm.ts';
 import { followBooks, followEvents, followPatterns, followTrades } from './loops.ts';
 import { MarketStream, type MarketStreamListener } from './market-stream.ts';
-import type { BatchCommand, BatchResult, OrderPreview } from './order-types.ts';
 import { Preferences } from './preferences.ts';
-import type { Portfolio, Position } from './position-types.ts';
 import { PAGE_HEADER, pathOf, Problem, request, type CallOptions, type Query } from './request.ts';
 import { Retry } from './retry.ts';
 import { Session } from './session.ts';
@@ -15,6 +13,14 @@ import { randomId, sign, type Signature } from './signature.ts';
 import { System } from './system.ts';
 import type {
   AccountEvent,
+  Answer,
+  BatchCommand,
+  Method,
+  OrderChange,
+  OrderPreview,
+  Portfolio,
+  Position,
+  Schema,
   Candle,
   ChannelItems,
   MarketInstrument,
@@ -25,17 +31,12 @@ import type {
   Trade,
 } from './types.ts';
 
-export type { ChatMessage, ChatRoom } from './chat.ts';
 export { BACKOFF, pauseBefore, systemClock, type Clock } from './clock.ts';
 export type { EventStream, EventStreamListener } from './event-stream.ts';
-export type * from './firm.ts';
 export { LiveBook } from './live-book.ts';
 export type { MarketStream, MarketStreamListener, Wanted } from './market-stream.ts';
-export type * from './order-types.ts';
 export { pathOf, Problem, type CallOptions, type Query } from './request.ts';
 export { randomId } from './signature.ts';
-export type * from './position-types.ts';
-export type * from './system-types.ts';
 export type * from './types.ts';
 
 const BEARER = 'Bearer ';
@@ -96,16 +97,25 @@ export class Bourse {
     );
   }
 
+  /** Creates a demo account with play money and signs in. The server must be on this machine. */
+  static async demo(url?: string): Promise<Bourse> {
+    const bourse = new Bourse(url);
+    await bourse.session.signInAsDemo();
+    return bourse;
+  }
+
   // --- market data ----------------------------------------------------------------------------------
 
   /** All instruments with the statistics of the day. */
   async instruments(): Promise<readonly MarketInstrument[]> {
     const found: MarketInstrument[] = [];
-    let after: string | undefined = '0';
+    let after: string | undefined;
     do {
-      const path: string = pathOf('/v1/marketdata/instruments', { after, limit: PAGE });
-      const page = await this.call<{ next?: string; instruments: readonly MarketInstrument[] }>('GET', path);
-      found.push(...page.instruments);
+      const page: Schema<'InstrumentPage'> = await this.call(
+        'GET',
+        pathOf('/v1/marketdata/instruments', { after, limit: PAGE }),
+      );
+      found.push(...(page.instruments as readonly MarketInstrument[]));
       after = page.next;
     } while (after !== undefined);
     return found;
@@ -124,7 +134,7 @@ export class Bourse {
   /** Candles, oldest first. `query` are the parameters of GET /v1/marketdata/candles. */
   async candles(symbol: string, query: Query = {}): Promise<readonly Candle[]> {
     const path = pathOf('/v1/marketdata/candles', { symbol, resolution: 60, ...query });
-    return (await this.call<{ candles: readonly Candle[] }>('GET', path)).candles;
+    return (await this.call('GET', path)).candles;
   }
 
   /** Each trade once and in order: from now on, or after the trade with the id `after`. */
@@ -172,28 +182,42 @@ export class Bourse {
 
   /** A dry run: what the order would do now. It changes nothing. */
   async preview(order: NewOrder, options: CallOptions = {}): Promise<OrderPreview> {
-    return this.call('POST', '/v1/orders/preview', completed(order), { repeatable: true, ...options });
+    return this.call('POST', '/v1/orders/preview', completed(order), {
+      repeatable: true,
+      ...options,
+    }) as Promise<OrderPreview>;
   }
 
   /** Executes up to 20 commands in order, with no other command in between. Each has its own result. */
-  async batch(batch: readonly BatchCommand[]): Promise<readonly BatchResult[]> {
+  async batch(batch: readonly BatchCommand[]): Promise<readonly Schema<'BatchResult'>[]> {
     const commands = batch.map((command) => ('place' in command ? { place: completed(command.place) } : command));
     return (await this.call('POST', '/v1/orders/batch', { commands })).results;
   }
 
   /** The dead man's switch: cancels all orders unless it is called again in time. 0 turns it off. */
-  async cancelAfter(seconds: number): Promise<{ readonly cancelTime?: number }> {
+  async cancelAfter(seconds: number): Promise<Schema<'CancelTime'>> {
     return this.call('POST', '/v1/orders/cancelAfter', { seconds }, { repeatable: true });
   }
 
+  /** Changes an open order. What you leave out stays. The quantity includes the filled part. */
+  async replace(id: string, change: OrderChange): Promise<OrderAnswer> {
+    return this.call('PUT', `/v1/orders/${encodeURIComponent(id)}`, change);
+  }
+
+  /** Cancels all open orders, or those in one instrument, and returns their number. */
+  async cancelAll(symbol?: string): Promise<number> {
+    const path = symbol === undefined ? '/v1/orders/all' : pathOf('/v1/orders', { symbol });
+    return (await this.call('DELETE', path)).cancelledOrders;
+  }
+
   /** Cancels an order by its id. */
-  async cancel(id: string): Promise<{ readonly cancelledQuantity: string }> {
+  async cancel(id: string): Promise<Schema<'CancelAnswer'>> {
     return this.call('DELETE', `/v1/orders/${encodeURIComponent(id)}`);
   }
 
   /** A page of open orders by id, the oldest first. `query` are the parameters of GET /v1/orders. */
   async orders(query: Query = {}): Promise<readonly Order[]> {
-    return (await this.call<{ orders: readonly Order[] }>('GET', pathOf('/v1/orders', query))).orders;
+    return (await this.call('GET', pathOf('/v1/orders', query))).orders;
   }
 
   /** What the account holds, has earned and has open, by instrument. */
@@ -225,7 +249,12 @@ export class Bourse {
   // --- any call -------------------------------------------------------------------------------------
 
   /** Makes any call of the API and returns its answer. Throws a Problem if it fails. */
-  async call<T = any>(method: string, path: string, body?: unknown, options: CallOptions = {}): Promise<T> {
+  async call<M extends Method, Path extends string>(
+    method: M,
+    path: Path,
+    body?: unknown,
+    options: CallOptions = {},
+  ): Promise<Answer<M, Path>> {
     const text = textOf(body);
     const url = this.firm.address(this.urlOf(path));
     const { epoch } = this.session;
@@ -240,7 +269,7 @@ export class Bourse {
         sent = headers;
         const answer = await request(url, method, text, headers, options.signal);
         this.checkUser(epoch);
-        return answer as T;
+        return answer as Answer<M, Path>;
       } catch (error) {
         if (!(error instanceof Problem) || epoch !== this.session.epoch) {
           throw error;

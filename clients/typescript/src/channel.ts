@@ -21,19 +21,20 @@ export interface ChannelEvents {
 
 export type OpenChannel = (events: ChannelEvents) => Channel;
 
+/** What the client takes from the browser. `node.ts` adds what Node.js lacks. */
+export const runtime = { WebSocket: globalThis.WebSocket };
+
 /** Opens WebSockets at an address that begins with `http` or `https`. */
 export function channelAt(url: URL): OpenChannel {
   return (events) => {
-    if (typeof WebSocket === 'undefined') {
-      throw new Error('there is no WebSocket: use Node.js 22 or newer, or Node.js 20 with --experimental-websocket');
-    }
-    const socket = new WebSocket(url.href.replace(/^http/, 'ws'));
+    const socket = new runtime.WebSocket(url.href.replace(/^http/, 'ws'));
+    socket.onerror = () => undefined; // The event close follows. Without a listener, Node.js would throw.
     socket.onopen = () => events.opened();
     socket.onmessage = ({ data }) => events.message(JSON.parse(data as string) as Message);
     socket.onclose = ({ code }) => events.closed(code);
     return {
       send: (message) => {
-        if (socket.readyState === WebSocket.OPEN) {
+        if (socket.readyState === socket.OPEN) {
           socket.send(JSON.stringify(message));
         }
       },

@@ -1,26 +1,8 @@
 import { pathOf, type Caller, type CallOptions } from './request.ts';
 import { randomId } from './signature.ts';
+import type { ChatMessage, ChatRoom, Schema } from './types.ts';
 
 const ROOMS = '/v1/chat/rooms';
-
-export interface ChatRoom {
-  readonly id: string;
-  readonly name: string;
-  /** The first member is the owner. The room `floor` has no members, and is open to all users. */
-  readonly members: readonly string[];
-  /** Number of the newest message. */
-  readonly sequence: number;
-}
-
-export interface ChatMessage {
-  readonly sequence: number;
-  /** Microseconds since 1970 UTC. */
-  readonly time: number;
-  readonly user: string;
-  readonly kind: 'text' | 'added' | 'removed';
-  /** The text, or the name of the member. */
-  readonly text: string;
-}
 
 /** The chat of the signed-in user. */
 export class Chat {
@@ -31,7 +13,7 @@ export class Chat {
   }
 
   /** The user's rooms. With the version of an earlier answer, it waits up to 10 s for a change. */
-  rooms(version?: string, options?: CallOptions): Promise<{ version: string; rooms: readonly ChatRoom[] }> {
+  rooms(version?: string, options?: CallOptions): Promise<Schema<'ChatRooms'>> {
     return this.caller.call('GET', version === undefined ? ROOMS : pathOf(ROOMS, { version }), undefined, options);
   }
 
@@ -41,25 +23,27 @@ export class Chat {
 
   /** The messages after a sequence, oldest first. */
   async messages(room: string, after = 0, options?: CallOptions): Promise<readonly ChatMessage[]> {
-    const path = pathOf(inRoom(room, 'messages'), { after });
-    return (await this.caller.call<{ messages: readonly ChatMessage[] }>('GET', path, undefined, options)).messages;
+    const path = pathOf(`${inRoom(room)}/messages`, { after });
+    return (await this.caller.call('GET', path, undefined, options)).messages;
   }
 
   /** Sends a text once, even if the connection breaks. After an error, you can send it again with the same id. */
   send(room: string, text: string, id: string = randomId()): Promise<ChatMessage> {
-    return this.caller.call('POST', inRoom(room, 'messages'), { id, text }, { repeatable: true });
+    return this.caller.call('POST', `${inRoom(room)}/messages`, { id, text }, { repeatable: true });
   }
 
   add(room: string, user: string): Promise<ChatRoom> {
-    return this.caller.call('PUT', inRoom(room, 'members', user), undefined, { repeatable: true });
+    return this.caller.call('PUT', `${inRoom(room)}/members/${encodeURIComponent(user)}`, undefined, {
+      repeatable: true,
+    });
   }
 
   /** Removes a member. To leave, remove yourself. */
   remove(room: string, user: string): Promise<ChatRoom> {
-    return this.caller.call('DELETE', inRoom(room, 'members', user));
+    return this.caller.call('DELETE', `${inRoom(room)}/members/${encodeURIComponent(user)}`);
   }
 }
 
-function inRoom(...segments: readonly string[]): string {
-  return [ROOMS, ...segments.map(encodeURIComponent)].join('/');
+function inRoom(room: string): `${typeof ROOMS}/${string}` {
+  return `${ROOMS}/${encodeURIComponent(room)}`;
 }

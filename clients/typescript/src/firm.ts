@@ -1,40 +1,10 @@
 import { pathOf, type Caller, type Query } from './request.ts';
 import { randomId } from './signature.ts';
-import type { Side } from './types.ts';
+import type { Answer, FirmAccounts, Schema, Side } from './types.ts';
 
 /** The calls that take the parameter `account`. */
 const OF_AN_ACCOUNT =
-  /\/v1\/(orders?(\/.*)?|execution|events|account|positions|transfers|withdrawal|deposit\/request|reports\/.*)$/;
-
-export interface FirmAccount {
-  readonly account: number;
-  readonly name: string;
-  /** Whether the account allocates its trades to others. */
-  readonly block: boolean;
-  readonly closed: boolean;
-}
-
-/** A trader without a firm gets only an empty list. */
-export interface FirmAccounts {
-  readonly firm?: number;
-  readonly name?: string;
-  readonly role?: 'admin' | 'trader' | 'risk' | 'back-office' | 'viewer' | 'none';
-  readonly accounts: readonly FirmAccount[];
-  readonly next?: string;
-}
-
-export interface NewAllocation {
-  /** An account of the firm, or another firm for a give-up. */
-  readonly receiver: number;
-  readonly quantity: string | number;
-  readonly reference?: string;
-}
-
-export interface AllocationResult {
-  readonly status: number;
-  readonly allocation?: Readonly<Record<'id' | 'status' | 'quantity' | 'averagePrice' | 'value' | 'fee', string>>;
-  readonly problem?: { readonly code: string; readonly detail: string };
-}
+  /\/v1\/(orders?(\/.*)?|execution|events|account|positions|transfers|withdrawals|deposits\/requests|reports\/.*)$/;
 
 /** The accounts of the user's firm. */
 export class Firm {
@@ -57,8 +27,8 @@ export class Firm {
     account: number,
     symbol: string,
     side: Side,
-    parts: readonly NewAllocation[],
-  ): Promise<readonly AllocationResult[]> {
+    parts: readonly (Omit<Schema<'NewAllocation'>, 'reference'> & { readonly reference?: string })[],
+  ): Promise<Answer<'POST', '/v1/allocations'>['results']> {
     const body = { account, symbol, side, allocations: parts.map((part) => ({ reference: randomId(), ...part })) };
     return (await this.caller.call('POST', '/v1/allocations', body, { repeatable: true })).results;
   }

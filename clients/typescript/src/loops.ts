@@ -61,7 +61,7 @@ async function* tradesAfter(bourse: Source, symbol: string, after: string): Asyn
 }
 
 async function tradesOf(bourse: Source, query: Query): Promise<readonly Trade[]> {
-  return (await bourse.call<{ trades: readonly Trade[] }>('GET', pathOf('/v1/marketdata/trades', query))).trades;
+  return (await bourse.call('GET', pathOf('/v1/marketdata/trades', query))).trades;
 }
 
 /** Yields the order book after changes. A new connection first gets the whole book. */

@@ -9,12 +9,12 @@ export class Preferences {
   }
 
   async names(): Promise<readonly string[]> {
-    return (await this.caller.call<{ names: readonly string[] }>('GET', '/v1/preferences')).names;
+    return (await this.caller.call('GET', '/v1/preferences')).names;
   }
 
   /** Returns a document, or undefined if there is none. The server does not check its form. */
   async get<T = unknown>(name: string): Promise<T | undefined> {
-    const { content } = await this.caller.call<{ content?: string }>('GET', pathOfName(name));
+    const { content } = await this.caller.call('GET', pathOfName(name));
     return content === undefined ? undefined : (JSON.parse(content) as T);
   }
 
@@ -27,6 +27,6 @@ export class Preferences {
   }
 }
 
-function pathOfName(name: string): string {
+function pathOfName(name: string): `/v1/preferences/${string}` {
   return `/v1/preferences/${encodeURIComponent(name)}`;
 }

@@ -1,3 +1,5 @@
+import type { Answer, Method } from './types.ts';
+
 const TIMEOUT = 15_000;
 
 /** The header that asks the gateway to keep the session in a cookie. */
@@ -36,12 +38,14 @@ export function problemOf(status: number, details: unknown, retryAfter = 0): Pro
   return new Problem(status, code ?? 'http-error', message, { field, retryAfter });
 }
 
-/** Parameters of a call. */
-export type Query = Readonly<Record<string, string | number>>;
+/** Parameters of a call. Undefined ones are left out. */
+export type Query = Readonly<Record<string, string | number | undefined>>;
 
 /** Adds parameters to a path. */
-export function pathOf(path: string, query: Query): string {
-  const parameters = Object.entries(query).map(([name, value]) => [name, String(value)]);
+export function pathOf<Path extends string>(path: Path, query: Query): `${Path}?${string}` {
+  const parameters = Object.entries(query).flatMap(([name, value]) =>
+    value === undefined ? [] : [[name, String(value)]],
+  );
   return `${path}?${new URLSearchParams(parameters)}`;
 }
 
@@ -99,5 +103,10 @@ export interface CallOptions {
 
 /** Makes the calls of the API. */
 export interface Caller {
-  call<T = any>(method: string, path: string, body?: unknown, options?: CallOptions): Promise<T>;
+  call<M extends Method, Path extends string>(
+    method: M,
+    path: Path,
+    body?: unknown,
+    options?: CallOptions,
+  ): Promise<Answer<M, Path>>;
 }

@@ -1,19 +1,12 @@
 import type { Clock } from './clock.ts';
 import { Problem } from './request.ts';
-import type { Role } from './types.ts';
+import type { Role, Schema } from './types.ts';
 
 /** Part of the lifetime of the tokens after which they are renewed. */
 const RENEW_AT = 0.75;
 const RENEW_AGAIN_AFTER = 3_000;
 
-interface Tokens {
-  readonly user: string;
-  readonly role: Role;
-  readonly accessToken: string;
-  /** Absent if it is in a cookie. */
-  readonly refreshToken?: string;
-  readonly expiresInSeconds: number;
-}
+type Tokens = Schema<'Tokens'>;
 
 export interface Credentials {
   readonly user: string;

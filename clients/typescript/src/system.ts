@@ -1,5 +1,5 @@
 import { pathOf, type Caller } from './request.ts';
-import type { Breach, HopBursts, Kill, SystemLatency, SystemMap, SystemQueues } from './system-types.ts';
+import type { Breach, HopBursts, Kill, Schema, SystemMap } from './types.ts';
 
 /** The running system, for operators and auditors. Traders can read the latency. */
 export class System {
@@ -15,12 +15,12 @@ export class System {
   }
 
   /** What waits, and what was lost, dropped or conflated. */
-  async queues(): Promise<SystemQueues> {
+  async queues(): Promise<Schema<'SystemQueues'>> {
     return this.caller.call('GET', '/v1/system/queues');
   }
 
   /** Each hop of an order and of a tick, in the last 1, 10 or 60 seconds. */
-  async latency(seconds = 10): Promise<SystemLatency> {
+  async latency(seconds = 10): Promise<Schema<'SystemLatency'>> {
     return this.caller.call('GET', pathOf('/v1/system/latency', { seconds }));
   }
 
@@ -31,7 +31,7 @@ export class System {
 
   /** Messages that took longer than their threshold, newest first and without their traffic. */
   async breaches(): Promise<readonly Breach[]> {
-    return (await this.caller.call<{ breaches: readonly Breach[] }>('GET', '/v1/system/breaches')).breaches;
+    return (await this.caller.call('GET', '/v1/system/breaches')).breaches;
   }
 
   /** A breach of the list with the traffic around it. */
@@ -46,6 +46,6 @@ export class System {
 
   /** The last kills and what they lost, newest first. */
   async kills(): Promise<readonly Kill[]> {
-    return (await this.caller.call<{ kills: readonly Kill[] }>('GET', '/v1/system/kills')).kills;
+    return (await this.caller.call('GET', '/v1/system/kills')).kills;
   }
 }

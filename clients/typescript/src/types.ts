@@ -1,273 +1,131 @@
 /*
- * Answers and messages of the exchange as types: docs/reference/protocol/exchange-rest.md, exchange-ws.md and
- * marketdata-ws.md. Numbers are decimal texts. Times are microseconds since 1970 UTC.
+ * The types of the API. `contract.ts` is generated from the OpenAPI and AsyncAPI documents of the server, and this file
+ * only names its parts. Decimal numbers are texts. Times are microseconds since 1970 UTC.
  */
 
-export type Role = 'trader' | 'operator' | 'auditor';
-export type Side = 'buy' | 'sell';
-export type OrderType = 'limit' | 'market' | 'stop' | 'stop-limit' | 'oco';
-export type TimeInForce = 'gtc' | 'day' | 'gtd' | 'ioc' | 'fok' | 'fok-budget';
+import type { components, paths } from './contract.ts';
 
-export interface Instrument {
-  readonly symbol: string;
-  readonly base: string;
-  readonly quote: string;
-  /** Absent if prices are not decimal numbers. */
-  readonly tickSize?: string;
-  readonly lotSize: string;
-  readonly makerFeeBps?: number;
-  readonly takerFeeBps?: number;
-  readonly matchingPolicy?: 'price-time' | 'pro-rata' | 'price-size-time';
-}
+/** A schema of the contracts by its name. */
+export type Schema<Name extends keyof components['schemas']> = components['schemas'][Name];
 
-/** An instrument with the statistics of the day. Prices are absent before the first trade. */
-export interface MarketInstrument extends Instrument {
-  readonly phase: string;
-  readonly day: {
-    readonly last?: string;
-    readonly previousClose?: string;
-    readonly open?: string;
-    readonly high?: string;
-    readonly low?: string;
-    readonly vwap?: string;
-    readonly volume: string;
-    readonly turnover: string;
-    readonly trades: number;
-  };
-}
-
-/** Fields of a new order. docs/concepts/orders.md explains them. */
-export interface NewOrder {
-  /** An account of the user's firm. */
-  readonly account?: number;
-  readonly symbol: string;
-  readonly side: Side;
-  readonly quantity?: string | number;
-  /** An amount of money, in place of the quantity. */
-  readonly amount?: string | number;
-  /** Without a price, it is a market order. */
-  readonly price?: string | number;
-  readonly orderType?: OrderType;
-  readonly timeInForce?: TimeInForce;
-  readonly clientOrderId?: string;
-  readonly [field: string]: unknown;
-}
-
-/** The fields of one-cancels-other, trailing stop and bracket orders, and of orders for an amount. */
-export interface OrderOptions {
-  readonly amount?: string;
-  readonly stopLimitPrice?: string;
-  readonly trailingDistance?: string;
-  readonly trailingBps?: number;
-  readonly takeProfitPrice?: string;
-  readonly stopLossPrice?: string;
-  readonly stopLossLimitPrice?: string;
-  /** The bracket order whose shares this order sells. */
-  readonly parentId?: string;
-  readonly cancelOnDisconnect?: boolean;
-}
-
-/** An order. */
-export interface Order extends OrderOptions {
-  /** Only for accounts of firms. */
-  readonly account?: number;
-  readonly id: string;
-  /** Absent if the order has none. */
-  readonly clientOrderId?: string;
-  readonly symbol: string;
-  readonly side: Side;
-  readonly orderType: OrderType;
-  readonly timeInForce: TimeInForce;
-  readonly postOnly: boolean;
-  readonly price?: string;
-  readonly stopPrice?: string;
-  readonly displayQuantity?: string;
-  readonly quantity: string;
-  readonly remainingQuantity: string;
-  /** Whether a trade has reached the stop price. */
-  readonly triggered?: boolean;
-  readonly creationTime: number;
-}
-
-/** The answer to the command that places an order. */
-export interface OrderAnswer {
-  readonly id: string;
-  readonly quantity?: string;
-  readonly filledQuantity?: string;
-  readonly remainingQuantity?: string;
-  readonly status?: 'new' | 'filled' | 'cancelled';
-  readonly averagePrice?: string;
-  readonly cancelReason?: string;
-  readonly repeated?: boolean;
-}
-
-export interface Execution {
-  readonly sequence: number;
-  readonly time: number;
-  readonly orderId: string;
-  readonly symbol: string;
-  readonly side: Side;
-  readonly price: string;
-  readonly quantity: string;
-  readonly value: string;
-  readonly fee: string;
-  readonly liquidity: string;
-}
-
-export interface Balance {
-  readonly asset: string;
-  readonly available: string;
-  readonly held: string;
-}
-
-export interface Account {
-  readonly account: number;
-  /** Only for accounts of firms. */
-  readonly name?: string;
-  readonly verification: string;
-  readonly killed: boolean;
-  readonly balances: readonly Balance[];
-}
-
-/** A deposit or a withdrawal. */
-export interface Transfer {
-  readonly id: string;
-  readonly account: number;
-  readonly type: 'deposit' | 'withdrawal';
-  readonly status: 'requested' | 'approved' | 'paid' | 'refused';
-  readonly asset: string;
-  readonly amount: string;
-  readonly reference: string;
-  /** Microseconds since 1970 UTC. */
-  readonly creationTime: number;
-  readonly updateTime: number;
-  readonly reason?: string;
-  /** Id of the transfer that this one corrects. */
-  readonly corrects?: string;
-}
-
-interface OfOrder {
-  /** Only for accounts of firms. */
-  readonly account?: number;
-  readonly sequence: number;
-  readonly time: number;
-  readonly orderId: string;
-  readonly clientOrderId?: string;
-  readonly symbol: string;
-  readonly side: Side;
-}
-
-/** An event of an order of the account. */
-export type AccountEvent = OfOrder &
-  (
-    | (Pick<Order, 'orderType' | 'timeInForce' | 'postOnly' | 'price' | 'stopPrice' | 'displayQuantity' | 'quantity'> &
-        OrderOptions & { readonly event: 'accepted' })
-    | (Execution & { readonly event: 'executed'; readonly remainingQuantity: string })
-    | {
-        readonly event: 'replaced';
-        readonly price?: string;
-        readonly stopPrice?: string;
-        readonly stopLimitPrice?: string;
-        /** Whether the exchange changed the order, and not the account. */
-        readonly automatic?: boolean;
-        readonly quantity: string;
-        readonly remainingQuantity: string;
-      }
-    | { readonly event: 'triggered' }
-    | { readonly event: 'cancelled'; readonly quantity: string; readonly reason: string }
-  );
-
-export interface Level {
-  readonly price: string;
-  readonly quantity: string;
-  readonly orders: number;
-}
-
-/** An order book, the best level of each side first. */
-export interface OrderBook {
-  readonly symbol: string;
-  readonly phase: string;
-  readonly sequence: number;
-  readonly time: number;
-  readonly bids: readonly Level[];
-  readonly asks: readonly Level[];
-}
-
-export interface Candle {
-  readonly start: number;
-  readonly open: string;
-  readonly high: string;
-  readonly low: string;
-  readonly close: string;
-  readonly volume: string;
-  readonly turnover: string;
-  readonly trades: number;
-}
-
-export type LevelText = readonly [price: string, quantity: string, orders: number];
+export type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
 
 /**
- * The order book in the WebSocket of market data: as a whole, or the changes since the sequence `previous`. In a
- * change, a quantity of 0 removes the level.
+ * The successful answer of a call, such as `Answer<'GET', '/v1/orders/17'>`. It is `unknown` if the contract has no
+ * such call, or if the compiler knows nothing of the path.
  */
-export interface BookMessage {
-  readonly symbol: string;
-  readonly depth: number;
-  readonly previous?: number;
-  readonly sequence: number;
-  readonly time: number;
-  readonly phase: string;
-  /** With a whole book only. */
-  readonly tickSize?: string;
-  readonly lotSize?: string;
-  /** Number of changes that the server left out before this whole book, because the client was slow. */
-  readonly conflated?: number;
-  /** The hash that the exchange's core computed of its best `levels` at this sequence. */
-  readonly hash?: { readonly levels: number; readonly value: string };
-  /** During an auction only. */
-  readonly auction?: { readonly price: string; readonly volume: string; readonly surplus: string };
-  readonly bids: readonly LevelText[];
-  readonly asks: readonly LevelText[];
-}
+export type Answer<M extends Method, Target extends string> = Target extends `${infer Path}?${string}`
+  ? Answer<M, Path>
+  : Target extends `v1/${string}`
+    ? Answer<M, `/${Target}`>
+    : BodyOf<OperationOf<Target extends keyof paths ? Target : TemplateOf<Target>, Lowercase<M>>>;
 
-export type Aggressor = 'buy' | 'sell' | 'auction';
+/** The path of the contract, such as `/v1/orders/{id}`, that a path matches. */
+type TemplateOf<Path, Template = keyof paths> = Template extends keyof paths
+  ? Segments<Path> extends Segments<Template>
+    ? Template
+    : never
+  : never;
 
-/** A trade of the exchange. */
-export interface Trade {
-  readonly id: string;
-  readonly time: number;
-  readonly price: string;
-  readonly quantity: string;
-  readonly aggressor: Aggressor;
-}
+type Segments<Path> = Path extends `${infer First}/${infer Rest}`
+  ? [...Segments<First>, ...Segments<Rest>]
+  : [Path extends `{${string}}` ? string : Path];
 
-/**
- * The state of an instrument. The further columns are those of docs/concepts/analysis.md. Unknown values are absent.
- */
-export interface AnalysisState {
-  readonly symbol: string;
-  readonly sequence: number;
-  readonly time: number;
-  readonly last?: string;
-  readonly [column: string]: string | number | undefined;
-}
+type OperationOf<Template, M> = Template extends keyof paths
+  ? M extends keyof paths[Template]
+    ? paths[Template][M]
+    : never
+  : never;
 
-/** An engine has put an instrument into another class. The strength is in 1/10,000. */
-export interface AnalysisSignal {
-  readonly symbol: string;
-  readonly sequence: number;
-  readonly time: number;
-  readonly engine: string;
-  readonly version: string;
-  readonly class: string;
-  readonly strength: number;
-  readonly price?: string;
-}
+type BodyOf<Operation> = [Operation] extends [never]
+  ? unknown
+  : Operation extends { responses: infer Responses }
+    ? Responses[keyof Responses & (200 | 201 | 202)] extends { content: { 'application/json': infer Body } }
+      ? Body
+      : unknown
+    : unknown;
+
+/** A type in which some optional fields are present. */
+export type With<T, Present extends keyof T> = T & Required<Pick<T, Present>>;
+
+export type Account = Schema<'Account'>;
+export type Balance = Schema<'Balance'>;
+export type BookMessage = Schema<'BookMessage'>;
+export type Breach = Schema<'Breach'>;
+export type Candle = Schema<'Candle'>;
+export type ChatMessage = Schema<'ChatMessage'>;
+export type ChatRoom = Schema<'ChatRoom'>;
+export type Check = Schema<'Check'>;
+export type Execution = Schema<'Execution'>;
+export type Failover = Schema<'Failover'>;
+export type FirmAccount = Schema<'FirmAccount'>;
+export type FirmAccounts = Schema<'FirmAccounts'>;
+export type HopBursts = Schema<'HopBursts'>;
+export type HopLatency = Schema<'HopLatency'>;
+/** An instrument of the exchange. Those of the analysis have no assets. */
+export type Instrument = With<Schema<'Instrument'>, 'base' | 'quote'>;
+export type Kill = Schema<'Kill'>;
+export type KillOutcome = Schema<'KillOutcome'>;
+export type Level = Schema<'Level'>;
+export type LevelText = Schema<'LevelTuple'>;
+export type MarketInstrument = With<Instrument, 'phase' | 'day'>;
+export type MeterTotal = Schema<'MeterTotal'>;
+export type Order = Schema<'Order'>;
+export type OrderAnswer = Schema<'OrderAnswer'>;
+export type OrderBook = Schema<'Book'>;
+export type OrderChange = Schema<'Replacement'>;
+export type PartitionOwner = Schema<'PartitionOwner'>;
+export type Passage = Schema<'Passage'>;
+export type Portfolio = Schema<'Positions'>;
+export type Position = Schema<'Position'>;
+export type PositionTotal = Schema<'PositionTotal'>;
+export type StreamCount = Schema<'StreamCount'>;
+export type SystemMap = Schema<'SystemMap'>;
+export type SystemProcess = Schema<'SystemProcess'>;
+export type Trade = Schema<'Trade'>;
+export type Transfer = Schema<'Transfer'>;
+
+export type Aggressor = Trade['aggressor'];
+export type OrderType = Order['orderType'];
+export type Role = Schema<'Tokens'>['role'];
+export type Side = Order['side'];
+export type TimeInForce = Order['timeInForce'];
+
+/** Without an `orderType`, an order with a price is a limit order, and one without is a market order. */
+export type NewOrder = Omit<Schema<'NewOrder'>, 'orderType'> & { readonly orderType?: OrderType };
+
+/** What the events of an open order say about it. */
+export type OpenOrder = Omit<Order, 'filledQuantity' | 'status' | 'updateTime'>;
+
+export type BatchCommand =
+  | { readonly place: NewOrder }
+  | { readonly replace: Schema<'BatchReplacement'> }
+  | { readonly cancel: Schema<'BatchCancellation'> };
+
+type Preview = Schema<'OrderPreview'>;
+
+/** What an order would do now. Hidden quantity is not counted. */
+export type OrderPreview =
+  | (With<Preview, 'problem'> & { readonly accepted: false })
+  | (With<Preview, Exclude<keyof Preview, 'problem' | 'averagePrice'>> & { readonly accepted: true });
+
+type Event = Schema<'AccountEvent'>;
+type EventWith<Kind extends Event['event'], Present extends keyof Event> = With<Event, Present> & {
+  readonly event: Kind;
+};
+
+/** An event of an order of the account. Its kind says which of the optional fields it has. */
+export type AccountEvent =
+  | EventWith<'accepted', 'orderType' | 'timeInForce' | 'postOnly' | 'quantity'>
+  | EventWith<'executed', Exclude<keyof Execution, 'id' | 'clientOrderId' | 'account'>>
+  | EventWith<'replaced', 'quantity' | 'remainingQuantity'>
+  | EventWith<'triggered', never>
+  | EventWith<'cancelled', 'quantity' | 'reason'>;
 
 /** The items of each channel that takes patterns. */
 export interface ChannelItems {
-  readonly states: AnalysisState;
-  readonly signals: AnalysisSignal;
-  readonly news: { readonly symbols: readonly string[]; readonly time: number; readonly headline: string };
+  readonly states: Schema<'StateRow'>;
+  readonly signals: Schema<'Signal'>;
+  readonly news: Schema<'NewsItem'>;
   readonly trades: Trade & { readonly symbol: string };
 }

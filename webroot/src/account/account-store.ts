@@ -10,10 +10,11 @@ import {
   type Execution,
   type FirmAccounts,
   type Instrument,
-  type Order,
+  type OpenOrder,
   type Portfolio,
   type Position,
   type PositionTotal,
+  type Schema,
 } from '../../../clients/typescript/src/bourse.ts';
 import { Emitter, type Value } from '../kit/value.ts';
 import { Blotter, MOST_EXECUTIONS, MOST_ORDERS } from './blotter.ts';
@@ -28,12 +29,6 @@ const REFRESH_DELAY = 150;
 /** Operators and auditors have no account, so their state is `out`. */
 export type AccountState = 'out' | 'loading' | 'no-account' | 'live' | 'lost';
 
-interface ExecutionPage {
-  readonly executions: readonly Execution[];
-  readonly next?: string;
-  readonly sequence: number;
-}
-
 /** The account of the signed-in trader. Orders and fills follow its events. The gateway computes all money. */
 export class AccountStore extends Store {
   state: AccountState = 'out';
@@ -43,7 +38,7 @@ export class AccountStore extends Store {
   /** Whether the last refresh of balances and positions has failed. */
   isStale = false;
   /** Each event, with its order as it was before. */
-  readonly events = new Emitter<{ readonly event: AccountEvent; readonly order: Order | undefined }>();
+  readonly events = new Emitter<{ readonly event: AccountEvent; readonly order: OpenOrder | undefined }>();
   readonly stream: EventStream;
 
   private readonly blotter = new Blotter();
@@ -79,7 +74,7 @@ export class AccountStore extends Store {
   }
 
   /** Open orders by id, oldest first. */
-  get orders(): ReadonlyMap<string, Order> {
+  get orders(): ReadonlyMap<string, OpenOrder> {
     return this.blotter.orders;
   }
 
@@ -102,7 +97,7 @@ export class AccountStore extends Store {
     return this.portfolio?.totals ?? [];
   }
 
-  ordersOf(symbol: string): readonly Order[] {
+  ordersOf(symbol: string): readonly OpenOrder[] {
     return [...this.orders.values()].filter((order) => order.symbol === symbol);
   }
 
@@ -191,21 +186,18 @@ export class AccountStore extends Store {
     const [{ executions, sequence }] = await Promise.all([this.newestExecutions(), this.loadInstruments()]);
     // The orders are loaded last. They then include at least all events up to the sequence.
     const path = pathOf('/v1/orders', { limit: MOST_ORDERS });
-    const { orders, next } = await this.bourse.call<{ orders: Order[]; next?: string }>('GET', path);
+    const { orders, next } = await this.bourse.call('GET', path);
     this.blotter.load(orders, next !== undefined, executions);
     return sequence;
   }
 
   private async loadInstruments(): Promise<void> {
-    const { instruments } = await this.bourse.call<{ instruments: Instrument[] }>('GET', '/v1/instruments');
-    this.instruments = new Map(instruments.map((instrument) => [instrument.symbol, instrument]));
+    const { instruments } = await this.bourse.call('GET', '/v1/instruments');
+    this.instruments = new Map((instruments as Instrument[]).map((instrument) => [instrument.symbol, instrument]));
   }
 
   private async loadHoldings(): Promise<void> {
-    const [details, portfolio] = await Promise.all([
-      this.bourse.call<Account>('GET', '/v1/account'),
-      this.bourse.portfolio(),
-    ]);
+    const [details, portfolio] = await Promise.all([this.bourse.call('GET', '/v1/account'), this.bourse.portfolio()]);
     // Answers can overtake each other.
     if (portfolio.sequence >= (this.portfolio?.sequence ?? 0)) {
       this.details = details;
@@ -214,17 +206,14 @@ export class AccountStore extends Store {
   }
 
   /** Loads the last executions of 24 hours. The pages begin with the oldest one. */
-  private async newestExecutions(): Promise<ExecutionPage> {
+  private async newestExecutions(): Promise<Schema<'Executions'>> {
     const startTime = Date.now() * 1_000 - DAY_MICROS;
     let executions: readonly Execution[] = [];
     for (let after = '0'; ;) {
-      const page = await this.bourse.call<ExecutionPage>(
-        'GET',
-        pathOf('/v1/execution', { startTime, after, limit: PAGE }),
-      );
+      const page = await this.bourse.call('GET', pathOf('/v1/execution', { startTime, after, limit: PAGE }));
       executions = [...executions, ...page.executions].slice(-MOST_EXECUTIONS);
       if (page.next === undefined) {
-        return { executions, sequence: page.sequence };
+        return { ...page, executions };
       }
       after = page.next;
     }

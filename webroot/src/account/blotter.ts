@@ -1,4 +1,4 @@
-import type { AccountEvent, Execution, Order } from '../../../clients/typescript/src/bourse.ts';
+import type { AccountEvent, Execution, OpenOrder } from '../../../clients/typescript/src/bourse.ts';
 import { compare, isZero, minus, parse, text } from '../format/decimal.ts';
 
 export const MOST_ORDERS = 500;
@@ -7,14 +7,14 @@ export const MOST_EXECUTIONS = 200;
 /** The open orders and newest executions of the account, up to a limit. */
 export class Blotter {
   /** Open orders by id, oldest first. */
-  readonly orders = new Map<string, Order>();
+  readonly orders = new Map<string, OpenOrder>();
   /** Executions, newest first. */
   executions: readonly Execution[] = [];
   /** Whether the account has more open orders than these. */
   beyond = false;
 
   /** Replaces all data. `more` says that the account has further open orders. Executions are in order, oldest first. */
-  load(orders: readonly Order[], more: boolean, executions: readonly Execution[]): void {
+  load(orders: readonly OpenOrder[], more: boolean, executions: readonly Execution[]): void {
     this.orders.clear();
     orders.slice(0, MOST_ORDERS).forEach((order) => this.orders.set(order.id, order));
     this.beyond = more || orders.length > MOST_ORDERS;
@@ -33,7 +33,7 @@ export class Blotter {
         this.add(event);
         break;
       case 'executed':
-        this.executed(event);
+        this.executed({ ...event, id: String(event.sequence) });
         this.changeRemaining(order, event.remainingQuantity);
         break;
       case 'replaced':
@@ -69,7 +69,7 @@ export class Blotter {
     }
   }
 
-  private changeRemaining(order: Order | undefined, remainingQuantity: string): void {
+  private changeRemaining(order: OpenOrder | undefined, remainingQuantity: string): void {
     if (order !== undefined && isZero(remainingQuantity)) {
       this.orders.delete(order.id);
     } else if (order !== undefined) {
@@ -79,7 +79,7 @@ export class Blotter {
 }
 
 /** Returns the executed quantity of an order. */
-export function filled({ quantity, remainingQuantity }: Order): string {
+export function filled({ quantity, remainingQuantity }: OpenOrder): string {
   const [all, left] = [parse(quantity), parse(remainingQuantity)];
   return all === undefined || left === undefined || compare(all, left) < 0 ? '0' : text(minus(all, left));
 }

@@ -1,8 +1,8 @@
-import type { Order, OrderChange } from '../../../clients/typescript/src/bourse.ts';
+import type { OpenOrder, OrderChange } from '../../../clients/typescript/src/bourse.ts';
 import { decimal, minus, plus, text } from '../format/decimal.ts';
 
 /** Returns the change that moves the stop of an order. A limit that the stop releases keeps its distance. */
-export function movedStop({ orderType, price, stopPrice }: Order, target: string): OrderChange {
+export function movedStop({ orderType, price, stopPrice }: OpenOrder, target: string): OrderChange {
   return price === undefined || stopPrice === undefined || orderType === 'oco'
     ? { stopPrice: target }
     : { stopPrice: target, price: text(plus(decimal(price), minus(decimal(target), decimal(stopPrice)))) };

@@ -1,5 +1,4 @@
 import {
-  pathOf,
   Problem,
   randomId,
   type Bourse,
@@ -31,6 +30,9 @@ export interface Surroundings {
   notify(text: string, tone: 'success' | 'warning' | 'error'): void;
   marketPrice(symbol: string): string | undefined;
 }
+
+/** An order that ends with the connection is sent by WebSocket. */
+type EnteredOrder = NewOrder & { readonly cancelOnDisconnect?: boolean };
 
 export interface EntryOptions {
   /** False for one-click trading. An order with a warning needs a confirmation nevertheless. */
@@ -99,7 +101,7 @@ export class OrderEntry {
       if (!(await this.ask({ title: 'Cancel all orders', text, action: 'Cancel all', tone: 'danger' }))) {
         return false;
       }
-      const count = await this.cancelOrders(symbol);
+      const count = await this.bourse.cancelAll(symbol);
       return this.done(count === 1 ? '1 order was cancelled.' : `${count} orders were cancelled.`);
     });
   }
@@ -154,7 +156,7 @@ export class OrderEntry {
       if (!(await this.ask({ title: 'Confirm the order', text, warnings, action: SIDES[side], tone: side }))) {
         return false;
       }
-      await this.cancelOrders(symbol);
+      await this.bourse.cancelAll(symbol);
       let isPlaced = false;
       try {
         // Fills before the cancellation can change the quantity, and even the side.
@@ -180,11 +182,6 @@ export class OrderEntry {
     return (await this.isConfirmed(order, options, accepted)) && this.send(order, randomId());
   }
 
-  private async cancelOrders(symbol: string | undefined): Promise<number> {
-    const path = symbol === undefined ? '/v1/orders/all' : pathOf('/v1/orders', { symbol });
-    return (await this.bourse.call<{ cancelledOrders: number }>('DELETE', path)).cancelledOrders;
-  }
-
   private async isConfirmed(
     order: NewOrder,
     { confirm = true }: EntryOptions,
@@ -208,8 +205,8 @@ export class OrderEntry {
   }
 
   /** What the order would do now. Fails with the rejection of the exchange. */
-  async dryRun({ cancelOnDisconnect: _, ...order }: NewOrder): Promise<DryRun> {
-    const preview = await this.bourse.preview(order as NewOrder);
+  async dryRun({ cancelOnDisconnect: _, ...order }: EnteredOrder): Promise<DryRun> {
+    const preview = await this.bourse.preview(order);
     if (!preview.accepted) {
       const { status, code, detail, field } = preview.problem;
       throw new Problem(status, code, detail, { field });
@@ -220,7 +217,7 @@ export class OrderEntry {
   private async send(order: NewOrder, clientOrderId: string): Promise<boolean> {
     const key = this.keyOf(order);
     try {
-      const { cancelOnDisconnect, ...fields }: NewOrder = { ...order, clientOrderId };
+      const { cancelOnDisconnect, ...fields }: EnteredOrder = { ...order, clientOrderId };
       const answer = await (cancelOnDisconnect
         ? this.account.stream.placeUntilDisconnect(fields)
         : this.bourse.place(fields));

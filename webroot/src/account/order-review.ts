@@ -81,7 +81,7 @@ export function factsOf(order: NewOrder, instrument: Instrument, run: DryRun): r
     [order.side === 'buy' ? 'Cost' : 'Proceeds', money(total)],
   );
 
-  const resultAt = (field: string): Decimal | undefined => {
+  const resultAt = (field: 'takeProfitPrice' | 'stopLossPrice'): Decimal | undefined => {
     const exit = numberOf(order[field]);
     const proceeds = exit && times(plus(open, decimal(run.filledQuantity)), exit);
     return proceeds && minus(minus(proceeds, times(proceeds, rate)), total);

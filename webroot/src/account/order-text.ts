@@ -2,7 +2,7 @@
 import type {
   AccountEvent,
   NewOrder,
-  Order,
+  OpenOrder,
   OrderAnswer,
   Side,
   TimeInForce,
@@ -34,7 +34,7 @@ export function formatAverage(price: string): string {
 /** Describes all that an order asks for. `quote` is the asset of its prices. */
 export function describeOrder(order: NewOrder, quote: string): string {
   const { side, symbol, orderType, timeInForce } = order;
-  const part = (field: string, words: string): string => phrase(order, field, words);
+  const part = (field: keyof NewOrder, words: string): string => phrase(order, field, words);
   const size = part('quantity', `# ${symbol}`) || part('amount', `${symbol} for # ${quote}`);
   const limit = part('price', orderType === 'stop' ? 'at # at most' : 'at # or better') || 'at the market';
   const stop = part('stopPrice', 'when the price reaches #');
@@ -54,8 +54,11 @@ export function describeOrder(order: NewOrder, quote: string): string {
   return `${parts.filter(Boolean).join(', ')}.`;
 }
 
+/** A new order or an open one. */
+type Described = NewOrder & Pick<OpenOrder, 'cancelOnDisconnect' | 'parentId' | 'triggered'>;
+
 /** One phrase for each option that an order has. */
-export function describeOptions(order: NewOrder): readonly string[] {
+export function describeOptions(order: Described): readonly string[] {
   const bps = order['trailingBps'] as number | undefined;
   return [
     phrase(order, 'trailingDistance', 'the stop trails by #'),
@@ -87,7 +90,7 @@ export function describeAnswer({ side, symbol }: NewOrder, answer: OrderAnswer):
 }
 
 /** Describes the end of an order that has waited, unless the trader has cancelled it. */
-export function describeEnd(event: AccountEvent, order: Order | undefined): string | undefined {
+export function describeEnd(event: AccountEvent, order: OpenOrder | undefined): string | undefined {
   if (order === undefined || event.time === order.creationTime) {
     return undefined;
   }
@@ -99,6 +102,6 @@ export function describeEnd(event: AccountEvent, order: Order | undefined): stri
 }
 
 /** The words with the value of a field in place of `#`, or nothing if the order lacks the field. */
-function phrase(order: NewOrder, field: string, words: string): string {
+function phrase(order: Described, field: keyof Described, words: string): string {
   return order[field] ? words.replace('#', () => formatDecimal(String(order[field]))) : '';
 }

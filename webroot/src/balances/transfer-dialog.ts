@@ -1,5 +1,5 @@
 import { html } from 'lit';
-import { randomId, type Transfer } from '../../../clients/typescript/src/bourse.ts';
+import { randomId } from '../../../clients/typescript/src/bourse.ts';
 import { faultOf, readNumber } from '../account/entered-number.ts';
 import { messageOf } from '../account/problem-text.ts';
 import { trading } from '../account/trading.ts';
@@ -10,7 +10,7 @@ import { openDialog } from '../kit/dialog.ts';
 import { toast } from '../kit/toast.ts';
 
 const { bourse, account } = trading;
-const PATHS = { Deposit: '/v1/deposits/requests', Withdraw: '/v1/withdrawals' };
+const PATHS = { Deposit: '/v1/deposits/requests', Withdraw: '/v1/withdrawals' } as const;
 
 export function transferButtons(): unknown {
   return Object.entries(PATHS).map(
@@ -19,12 +19,12 @@ export function transferButtons(): unknown {
   );
 }
 
-function openTransfer(title: string, path: string): void {
+function openTransfer(title: string, path: (typeof PATHS)[keyof typeof PATHS]): void {
   // All attempts of a dialog have one reference, so the exchange books the transfer once.
   const reference = randomId();
   const send = async ({ asset, amount }: HTMLFormElement): Promise<undefined> => {
     const body = { asset: asset.value.trim(), amount: text(readNumber(amount.value) as Decimal), reference };
-    const made = await bourse.call<Transfer>('POST', path, body, { repeatable: true });
+    const made = await bourse.call('POST', path, body, { repeatable: true });
     const state = made.status === 'requested' ? 'waits for an operator' : `is ${made.status}`;
     toast(`The ${made.type} of ${formatDecimal(made.amount)} ${made.asset} ${state}.`, 'success');
     await account.refresh();

@@ -41,7 +41,7 @@ export function mount(panel: Panel): void {
   });
   const load = async (): Promise<void> => {
     if (account.state === 'live') {
-      ({ transfers } = await bourse.call<{ transfers: Transfer[] }>('GET', '/v1/transfers?limit=1000'));
+      ({ transfers } = await bourse.call('GET', '/v1/transfers?limit=1000'));
       draw();
     }
   };

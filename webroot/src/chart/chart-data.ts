@@ -1,3 +1,4 @@
+import type { Schema, With } from '../../../clients/typescript/src/bourse.ts';
 import { decimalsOf } from '../format/number.ts';
 import { BarSeries, type BarChange } from '../frame/bars.ts';
 import type { BarTuple, ChartPart, IndicatorPart, Period } from '../frame/wire.ts';
@@ -12,15 +13,8 @@ const SCREEN = 200;
 /** Milliseconds for which the newest bars wait for the older ones. */
 const PATIENCE = 1_000;
 
-type CandleNumber = 'open' | 'high' | 'low' | 'close' | 'volume' | 'buyVolume' | 'sellVolume' | 'vwap';
-
-/** A candle of the REST API. */
-export interface Candle extends Readonly<Partial<Record<CandleNumber, string>>> {
-  readonly start: number;
-  readonly trades: number;
-  readonly indicators?: Readonly<Record<string, string>>;
-  readonly simulated?: boolean;
-}
+/** A candle of the REST API. The chart draws the values that it has. */
+export type Candle = With<Partial<Schema<'AnalysisCandle'>>, 'start' | 'trades'>;
 
 /** Returns the newest candles before a time in microseconds, oldest first. */
 export type CandleSource = (page: { limit: number; endTime?: number }) => Promise<readonly Candle[]>;

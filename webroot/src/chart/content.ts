@@ -17,7 +17,7 @@ export function watchContent(
     const query = { period, ...(indicators !== '' && { indicators }) };
     const source = async (page: object): Promise<readonly Candle[]> => {
       const path = pathOf('v1/analysis/candles', { symbol: of, ...query, ...page, simulated: 'true' });
-      return (await server.call<{ candles: Candle[] }>('GET', path, undefined, { signal: until })).candles;
+      return (await server.call('GET', path, undefined, { signal: until })).candles;
     };
     const bars = new ChartData(source, (change) => until.aborted || listener(change));
     closeOn(

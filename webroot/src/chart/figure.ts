@@ -1,4 +1,4 @@
-import type { Order, OrderChange } from '../../../clients/typescript/src/bourse.ts';
+import type { OpenOrder, OrderChange } from '../../../clients/typescript/src/bourse.ts';
 import { movedStop } from '../account/moved-stop.ts';
 import { formatDecimal } from '../format/number.ts';
 import { humanise } from '../format/word.ts';
@@ -27,7 +27,7 @@ export interface OrderCommands {
 }
 
 /** A line for the limit of an order, and one for its stop until that is triggered. */
-export function figuresOfOrder(order: Order, commands: OrderCommands): Figure[] {
+export function figuresOfOrder(order: OpenOrder, commands: OrderCommands): Figure[] {
   const line = (field: 'price' | 'stopPrice', price: string): Figure => ({
     key: `${order.id}/${field}`,
     label: `${humanise(order.side)} ${field === 'price' ? '' : 'stop '}${formatDecimal(order.remainingQuantity)}`,

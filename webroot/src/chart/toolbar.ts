@@ -42,10 +42,7 @@ export function studyTool({ studies }: Choices, choose: Choose): unknown {
 
 export function comparisonTool({ compared }: Choices, choose: Choose): unknown {
   const accept = async (search: string): Promise<void> => {
-    const { instruments } = await server.call<{ instruments: { symbol: string }[] }>(
-      'GET',
-      pathOf('v1/analysis/instruments', { search }),
-    );
+    const { instruments } = await server.call('GET', pathOf('v1/analysis/instruments', { search }));
     const symbols = instruments.map(({ symbol }) => symbol);
     const found =
       symbols.length === 1 ? symbols[0] : symbols.find((symbol) => symbol.toLowerCase() === search.toLowerCase());

@@ -1,4 +1,4 @@
-import { pathOf, type Query } from '../../../clients/typescript/src/bourse.ts';
+import { pathOf, type Answer, type Method, type Query } from '../../../clients/typescript/src/bourse.ts';
 import { trading } from '../account/trading.ts';
 import { Emitter } from '../kit/value.ts';
 import { filled } from './values.ts';
@@ -7,11 +7,15 @@ import { filled } from './values.ts';
 export const outdated = new Emitter<void>();
 
 /** Reads from the API. Empty parameters are left out. */
-export function get<T>(path: string, query: Query = {}): Promise<T> {
-  return trading.bourse.call<T>('GET', pathOf(path, filled(query)));
+export function get<Path extends string>(path: Path, query: Query = {}): Promise<Answer<'GET', `${Path}?${string}`>> {
+  return trading.bourse.call('GET', pathOf(path, filled(query)));
 }
 
 /** Requests a change. The panels then read again, also after an error, which can be a conflict or a lost answer. */
-export function change<T = unknown>(method: 'POST' | 'PUT' | 'DELETE', path: string, body?: object): Promise<T> {
-  return trading.bourse.call<T>(method, path, body).finally(() => outdated.emit());
+export function change<M extends Exclude<Method, 'GET'>, Path extends string>(
+  method: M,
+  path: Path,
+  body?: object,
+): Promise<Answer<M, Path>> {
+  return trading.bourse.call(method, path, body).finally(() => outdated.emit());
 }

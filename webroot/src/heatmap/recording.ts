@@ -1,4 +1,10 @@
-import { pathOf, type Bourse, type OrderBook, type Trade } from '../../../clients/typescript/src/bourse.ts';
+import {
+  pathOf,
+  type Answer,
+  type Bourse,
+  type OrderBook,
+  type Query,
+} from '../../../clients/typescript/src/bourse.ts';
 import type { InstrumentMarket, Level, Print, Scale } from '../market/instrument-market.ts';
 import { unitsOf } from '../market/scaled.ts';
 import { pack, secondOf, Trail } from './trail.ts';
@@ -48,8 +54,7 @@ export class Recording {
   /** Loads the past with the entitlement of this client. Books of other venues have none. */
   async loadPast(client: Pick<Bourse, 'call'>, signal: AbortSignal): Promise<void> {
     const { symbol, isListed } = this.market;
-    const get: Get = (path, query) =>
-      client.call('GET', pathOf(`v1/marketdata/${path}`, { symbol, ...query }), undefined, { signal });
+    const get: Get = (path, query) => client.call('GET', pathOf(path, { symbol, ...query }), undefined, { signal });
     if (isListed) {
       await Promise.all([this.loadBooks(get), this.loadTrades(get)]);
     }
@@ -65,7 +70,7 @@ export class Recording {
       ]);
     let end = this.startSecond;
     for (let loaded = 0, hasMore = end > 0; hasMore && loaded < PAST_BOOKS; loaded += PAGE) {
-      const { books } = await get<{ books: OrderBook[] }>('orderBook/L2', { depth, endTime: end * 1e6, limit: PAGE });
+      const { books = [] } = await get('/v1/marketdata/orderBook/L2', { depth, endTime: end * 1e6, limit: PAGE });
       for (const { time, bids, asks } of books.toReversed()) {
         const start = secondOf(time / 1_000);
         this.trail.setBook(pack(levels(bids), levels(asks)), start, end);
@@ -77,7 +82,7 @@ export class Recording {
 
   private async loadTrades(get: Get): Promise<void> {
     try {
-      const { trades } = await get<{ trades: Trade[] }>('trades', { limit: PAST_TRADES });
+      const { trades } = await get('/v1/marketdata/trades', { limit: PAST_TRADES });
       this.trail.addTrades(
         trades.map(({ id, time, price, quantity, aggressor }) => ({
           id,
@@ -95,4 +100,4 @@ export class Recording {
   }
 }
 
-type Get = <T>(path: string, query: Record<string, number>) => Promise<T>;
+type Get = <Path extends string>(path: Path, query: Query) => Promise<Answer<'GET', `${Path}?${string}`>>;

@@ -1,15 +1,9 @@
+import type { Schema } from '../../../clients/typescript/src/bourse.ts';
 import { change } from '../console/calls.ts';
 import { formButton } from '../console/form.ts';
 
 /** An API key, without its secret. */
-export interface Key {
-  readonly key: string;
-  readonly label: string;
-  readonly creationTime: number;
-  readonly scopes: readonly string[];
-  readonly addresses: readonly string[];
-  readonly expireTime?: number;
-}
+export type Key = Schema<'Key'>;
 
 /** @param keys path of the keys of a user */
 export function revokeButton(keys: string, { key, label }: Key): unknown {

@@ -50,7 +50,7 @@ export function mount(panel: Panel): void {
       key: ({ key }) => key,
       empty: 'You have no keys. A program needs one to call the API in your name.',
       tools: () => [formButton(newKey()), formButton(PASSWORD)],
-      page: async () => ({ rows: (await get<{ keys: Key[] }>('/v1/keys')).keys }),
+      page: async () => ({ rows: (await get('/v1/keys')).keys }),
     });
     return keys.table.element;
   });

@@ -1,17 +1,17 @@
-import type { Order, OrderChange } from '../../../clients/typescript/src/bourse.ts';
+import type { OpenOrder, OrderChange } from '../../../clients/typescript/src/bourse.ts';
 import { movedStop } from '../account/moved-stop.ts';
 import type { Scale } from '../market/instrument-market.ts';
 import { decimalText, unitsOf } from '../market/scaled.ts';
 
 /** A price at which an own order waits, scaled. A one-cancels-other order has two. */
 export interface OwnOrderMark {
-  readonly order: Order;
+  readonly order: OpenOrder;
   readonly isStop: boolean;
   readonly price: number;
   readonly size: number;
 }
 
-export function marksOf(orders: readonly Order[], scale: Scale): readonly OwnOrderMark[] {
+export function marksOf(orders: readonly OpenOrder[], scale: Scale): readonly OwnOrderMark[] {
   return orders.flatMap((order) => {
     const size = unitsOf(order.remainingQuantity, scale.size);
     const mark = (text: string | undefined, isStop: boolean): OwnOrderMark[] =>

@@ -1,5 +1,5 @@
 import { html, nothing } from 'lit';
-import type { Order } from '../../../clients/typescript/src/bourse.ts';
+import type { OpenOrder } from '../../../clients/typescript/src/bourse.ts';
 import { faultOf, readNumber } from '../account/entered-number.ts';
 import { SIDES } from '../account/order-text.ts';
 import { trading } from '../account/trading.ts';
@@ -11,7 +11,7 @@ const LABELS = { price: 'Limit', stopPrice: 'Stop price', quantity: 'Quantity, w
 type Name = keyof typeof LABELS;
 
 /** Changes prices or quantity of an open order. It sends changed fields only. */
-export function openChange(order: Order): void {
+export function openChange(order: OpenOrder): void {
   const names = (Object.keys(LABELS) as Name[]).filter(
     (name) => name in order && !(name === 'stopPrice' && order.triggered),
   );

@@ -89,7 +89,9 @@ export class HistoryTable<Row extends HistoryRow> {
 
   private read(count: number): Promise<HistoryPage<Row>> {
     const page = (query: Query): Promise<HistoryPage<Row>> =>
-      bourse.call('GET', pathOf(`/v1/reports/${this.options.report}`, query));
+      bourse.call('GET', pathOf(`/v1/reports/${this.options.report}`, query)) as Promise<unknown> as Promise<
+        HistoryPage<Row>
+      >;
     return readHistory(page, queryOf(this.filter), count);
   }
 

@@ -1,5 +1,5 @@
 import { html, nothing } from 'lit';
-import type { Order, Side } from '../../../clients/typescript/src/bourse.ts';
+import type { OpenOrder, Schema } from '../../../clients/typescript/src/bourse.ts';
 import { showAccount } from '../account/account-panel.ts';
 import { filled } from '../account/blotter.ts';
 import { numberColumn, SIDE, SYMBOL, timeColumn } from '../account/columns.ts';
@@ -12,27 +12,14 @@ import { during } from '../kit/value.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { openChange } from './change-dialog.ts';
 import { HistoryTable, UPDATE_EVERY } from './history-table.ts';
-import type { HistoryRow } from './history.ts';
 
 const { session, account, orders } = trading;
 
 /** A row of GET /v1/reports/orders. */
-interface ReportedOrder extends HistoryRow {
-  readonly orderId: string;
-  readonly side: Side;
-  readonly orderType: string;
-  readonly timeInForce?: string;
-  readonly stopPrice?: string;
-  readonly price?: string;
-  readonly quantity: string;
-  readonly filledQuantity: string;
-  readonly averagePrice?: string;
-  readonly status: string;
-  readonly cancelReason?: string;
-}
+type ReportedOrder = Schema<'ReportedOrder'>;
 
 /** The buttons come first, so that they are in view in a narrow panel. */
-const OPEN: readonly Column<Order>[] = [
+const OPEN: readonly Column<OpenOrder>[] = [
   {
     title: '',
     cell: (order) => [
@@ -77,7 +64,7 @@ export function mount(panel: Panel): void {
   };
   const views = (value: string): unknown => segments({ label: 'Orders', options: ['Open', 'History'], value, change });
   const activate = ({ symbol }: { readonly symbol: string }): void => panel.select(symbol);
-  const open = new DataTable<Order>({
+  const open = new DataTable<OpenOrder>({
     label: 'Open orders',
     columns: OPEN,
     key: (order) => order.id,

@@ -1,3 +1,5 @@
+import type { Schema } from '../../../clients/typescript/src/bourse.ts';
+
 /* The documents with which a trader proves an identity. */
 
 /** Codes that name a group of countries, or none. */
@@ -6,24 +8,9 @@ const LETTERS = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ'];
 /** Bytes that are passed as the arguments of one call. */
 const CHUNK = 8_192;
 
-export interface KycDocument {
-  readonly type: string;
-  readonly country: string;
-  readonly expires?: string;
-  readonly fileName: string;
-  readonly bytes: number;
-  readonly sha256: string;
-}
+export type KycDocument = Verification['documents'][number];
 
-export interface Verification {
-  readonly account: number;
-  readonly user: string;
-  readonly verification: 'none' | 'pending' | 'verified' | 'rejected' | 'suspended';
-  readonly since: number;
-  /** Why the documents were rejected. */
-  readonly reason?: string;
-  readonly documents: readonly KycDocument[];
-}
+export type Verification = Schema<'Verification'>;
 
 /** Returns the description of a file, and its content as the API takes it. */
 export async function readDocument(

@@ -52,8 +52,8 @@ async function register(): Promise<void> {
 /** Returns undefined if the user has no account. */
 async function ownVerification(): Promise<Verification | undefined> {
   try {
-    const own = await get<{ account: number }>('/v1/account');
-    return await get<Verification>(`/v1/verifications/${own.account}`);
+    const own = await get('/v1/account');
+    return await get(`/v1/verifications/${own.account}`);
   } catch (error) {
     if (error instanceof Problem && ['no-account', 'unknown-account'].includes(error.code)) {
       return undefined;
@@ -166,7 +166,7 @@ async function showStatus(first: Verification): Promise<'documents' | 'deposit' 
   });
   const closed = new AbortController();
   const follow = async (): Promise<void> => {
-    latest = await get<Verification>(`/v1/verifications/${first.account}`);
+    latest = await get(`/v1/verifications/${first.account}`);
     redraw();
   };
   poll(CHECK_EVERY, follow, closed.signal);
@@ -174,8 +174,8 @@ async function showStatus(first: Verification): Promise<'documents' | 'deposit' 
 }
 
 async function depositForm(): Promise<Form> {
-  const { instruments } = await get<{ instruments: { quote: string }[] }>('/v1/instruments');
-  const currencies = [...new Set(instruments.map(({ quote }) => quote))];
+  const { instruments } = await get('/v1/instruments');
+  const currencies = [...new Set(instruments.flatMap(({ quote }) => quote ?? []))];
   const reference = randomId();
   return {
     title: 'Deposit money',

@@ -82,7 +82,7 @@ function tableOf(view: ConsoleView, name: string, report: Report, filter: Value<
       if (name === 'tax' && report.fields.includes('account') && filter.value.account === '') {
         throw new Problem(400, 'missing-field', 'Enter the account for this report.');
       }
-      const page = await get<Page<Row>>(`/v1/reports/${name}`, { ...query(PAGE), after });
+      const page = (await get(`/v1/reports/${name}`, { ...query(PAGE), after })) as Page<Row>;
       return { ...page, rows: page.rows.map((row, index) => ({ ...row, place: `${after} ${index}` })) };
     },
   });

@@ -1,3 +1,4 @@
+import type { Schema } from '../../../clients/typescript/src/bourse.ts';
 import { openFeed } from '../connection/bridge.ts';
 import type { Phase } from '../connection/health.ts';
 import { closeOn, poll } from '../kit/schedule.ts';
@@ -5,11 +6,7 @@ import { Value, type Readable } from '../kit/value.ts';
 import { fetchConfiguration, server, type Configuration } from '../rest.ts';
 import type { Panel, PanelStatus } from '../workspace/panel.ts';
 
-export interface Company {
-  readonly symbol: string;
-  readonly name: string;
-  readonly sector: string;
-}
+export type Company = Schema<'Companies'>['companies'][number];
 
 const RETRY_AFTER = 1_000;
 const STATUSES: Partial<Record<Phase, PanelStatus>> = {
@@ -30,7 +27,7 @@ export const companies: Readable<ReadonlyMap<string, Company>> = named;
 
 /** Resolves when the configuration is known. */
 export async function loadServices(): Promise<void> {
-  void retried(() => server.call<{ companies: readonly Company[] }>('GET', 'v1/analysis/companies')).then((answer) =>
+  void retried(() => server.call('GET', 'v1/analysis/companies')).then((answer) =>
     named.set(new Map(answer.companies.map((company) => [company.symbol, company]))),
   );
   offered.set(await retried(fetchConfiguration));

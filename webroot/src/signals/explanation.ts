@@ -1,12 +1,12 @@
 import { html, nothing } from 'lit';
 import { until } from 'lit/directives/until.js';
-import { pathOf } from '../../../clients/typescript/src/bourse.ts';
+import { pathOf, type Schema } from '../../../clients/typescript/src/bourse.ts';
 import { formatDecimal, formatScaled } from '../format/number.ts';
 import { formatDate, formatMillis } from '../format/time.ts';
 import { directionOf, humanise, sign } from '../format/word.ts';
 import type { SignalPart } from '../frame/wire.ts';
 import { openDialog } from '../kit/dialog.ts';
-import { server, type RestSignal } from '../rest.ts';
+import { server } from '../rest.ts';
 
 /** Strengths are in 1/10,000. */
 const STRENGTH_DECIMALS = 4;
@@ -26,20 +26,11 @@ const VERDICTS = {
   'too-old': ['quiet', 'Too old to compute again', 'The state is no longer kept. These are the recorded inputs.'],
 } as const;
 
-interface EngineResult {
-  readonly signal: RestSignal;
-  readonly inputs: readonly { readonly name: string; readonly value?: string }[];
-  readonly bytes: string;
-}
+type EngineResult = Schema<'EngineResult'>;
 
-type State = Readonly<Record<string, string | number | undefined>>;
+type State = Readonly<Record<string, unknown>>;
 
-interface Explanation {
-  readonly verdict: keyof typeof VERDICTS;
-  readonly published: EngineResult;
-  readonly recomputed?: EngineResult;
-  readonly states: readonly State[];
-}
+type Explanation = Schema<'SignalExplanation'>;
 
 export function classLabel(name: string): unknown {
   const direction = directionOf(name);
@@ -51,7 +42,7 @@ export function explain(signal: SignalPart): void {
   const { symbol, engine, version, sequence, time } = signal;
   const path = pathOf('v1/analysis/signals/explanation', { symbol, engine, sequence, time: time * 1_000 });
   const compute = (): Promise<unknown> =>
-    server.call<Explanation>('GET', path).then(
+    server.call('GET', path).then(
       (explanation) => content(signal, explanation),
       (error: Error) => html`<p class="error" role="alert">${error.message}</p>`,
     );

@@ -57,7 +57,7 @@ export interface Draft {
   readonly bracket: boolean;
   readonly postOnly: boolean;
   readonly cancelOnDisconnect: boolean;
-  readonly selfTradePrevention: string;
+  readonly selfTradePrevention: NonNullable<NewOrder['selfTradePrevention']>;
 }
 export type Flag = 'bracket' | 'postOnly' | 'cancelOnDisconnect';
 

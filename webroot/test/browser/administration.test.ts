@@ -100,7 +100,9 @@ describe('an operator', () => {
     const { symbol } = await newStock();
     const { api } = await operator();
     await expect
-      .poll(async () => (await api.call('GET', `/v1/reports/trades?symbol=${symbol}`).catch(() => ({}))).rows?.length)
+      .poll(
+        async () => (await api.call('GET', `/v1/reports/trades?symbol=${symbol}`).catch(() => undefined))?.rows.length,
+      )
       .toBe(2);
     const { page, panel } = await openPanel('reports');
 

@@ -21,7 +21,14 @@ describe('the running system', () => {
 
   it('asks before a kill, and shows what was lost', async () => {
     // The only process of this Bourse must not die. The gateway's tests cover the call itself.
-    const failover = { group: 'state', from: 'state-1', to: 'state-2', partitions: 9, time: 1, durationMicros: 800_000 };
+    const failover = {
+      group: 'state',
+      from: 'state-1',
+      to: 'state-2',
+      partitions: 9,
+      time: 1,
+      durationMicros: 800_000,
+    };
     const streams = [{ stream: 'ticks', sent: 1_200, received: 1_200, lost: 0 }];
     const outcome = { state: 'nothing-lost', restartMicros: 0, streams, increases: [], failovers: [failover] } as const;
     const kills: Kill[] = [];

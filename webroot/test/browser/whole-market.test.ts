@@ -1,5 +1,4 @@
 import { describe, it } from 'node:test';
-import type { Calendar } from '../../src/admin/day/schedule.ts';
 import { act, expectUsable } from './forms.ts';
 import { expect, open, operator } from './harness/index.ts';
 import { operate } from './harness/system.ts';
@@ -10,7 +9,7 @@ const MINUTE = 60_000_000;
 /* These tests stop all trading. The build runs them alone, after all others. */
 describe('the trading day', () => {
   it('is extended, and a later one becomes a holiday', async (test) => {
-    const { calendar, days } = await operate<Calendar>('GET', '/v1/calendar');
+    const { calendar, days } = await operate('GET', '/v1/calendar');
     if (calendar === 'continuous') {
       return test.skip('the calendar has no trading hours');
     }

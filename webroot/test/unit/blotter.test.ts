@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { Blotter, filled, MOST_EXECUTIONS, MOST_ORDERS } from '../../src/account/blotter.ts';
-import type { AccountEvent, Execution, Order } from '../../../clients/typescript/src/bourse.ts';
+import type { AccountEvent, Execution, OpenOrder } from '../../../clients/typescript/src/bourse.ts';
 
 const COMMON = { time: 1_000, clientOrderId: '1', symbol: 'AERO01', side: 'buy' } as const;
 
-function order(id: string, of: Partial<Order> = {}): Order {
+function order(id: string, of: Partial<OpenOrder> = {}): OpenOrder {
   return {
     id,
     clientOrderId: '1',
@@ -30,6 +30,10 @@ function accepted(sequence: number, orderId: string): AccountEvent {
 function execution(sequence: number, orderId: string): Execution {
   const { time, symbol, side } = COMMON;
   return {
+    id: String(sequence),
+    match: '1',
+    orderType: 'limit',
+    remainingQuantity: '6',
     sequence,
     time,
     orderId,
@@ -70,7 +74,7 @@ describe('the blotter', () => {
     assert.deepEqual([...blotter.orders.values()], [order('7')]);
     blotter.apply(executed(2, '7', '6'));
     assert.deepEqual([...blotter.orders.values()], [order('7', { remainingQuantity: '6' })]);
-    assert.equal(filled(blotter.orders.get('7') as Order), '4');
+    assert.equal(filled(blotter.orders.get('7') as OpenOrder), '4');
     blotter.apply(replaced(3, '7', '24.00'));
     assert.deepEqual(
       [...blotter.orders.values()],

@@ -37,12 +37,12 @@ describe('the list of settings', () => {
 
 describe('the schedule of the coming days', () => {
   it('of a closed market with trading hours can be opened early, or get a holiday', () => {
-    const days = [{ date: '2026-12-24', phases: [{ phase: 'continuous', time: 1 }] }];
+    const days = [{ date: '2026-12-24', phases: [{ phase: 'continuous', time: 1 }] }] as const;
     assert.deepEqual(possibleOverrides({ calendar: 'own', phase: 'closed', days }), ['open', 'holiday']);
   });
 
   it('dates an opening on the evening before, and stays closed on a holiday', () => {
-    const at = (phase: string, time: string) => ({ phase, time: Date.parse(time) * 1_000 });
+    const at = <Phase extends string>(phase: Phase, time: string) => ({ phase, time: Date.parse(time) * 1_000 });
     const days = [
       { date: '2026-12-24', phases: [at('pre-open', '2026-12-23T23:00Z'), at('closed', '2026-12-24T18:00Z')] },
       { date: '2026-12-25', phases: [] },

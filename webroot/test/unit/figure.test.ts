@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import type { Order } from '../../../clients/typescript/src/bourse.ts';
+import type { OpenOrder } from '../../../clients/typescript/src/bourse.ts';
 import { placeOf, snap, timeAt } from '../../src/chart/axes.ts';
 import { figuresOfOrder, spread } from '../../src/chart/figure.ts';
 import type { BarTuple } from '../../src/frame/wire.ts';
@@ -35,7 +35,7 @@ describe('lines on the chart', () => {
       remainingQuantity: '5',
       price: '110',
       stopPrice: '90',
-    } as Order;
+    } as OpenOrder;
     const changes: unknown[] = [];
     const commands = { replace: async (_id: string, change: object) => changes.push(change), cancel: () => {} };
 
@@ -56,7 +56,7 @@ describe('lines on the chart', () => {
       remainingQuantity: '5',
       price: '64.18',
       stopPrice: '64.12',
-    } as Order;
+    } as OpenOrder;
     const changes: unknown[] = [];
     const commands = { replace: async (_id: string, change: object) => changes.push(change), cancel: () => {} };
 

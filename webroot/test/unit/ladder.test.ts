@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import type { Order } from '../../../clients/typescript/src/bourse.ts';
+import type { OpenOrder } from '../../../clients/typescript/src/bourse.ts';
 import { curveOf, levelNear, type DepthCurve } from '../../src/depth/depth-curve.ts';
 import { changeOf, marksOf } from '../../src/ladder/own-orders.ts';
 import { PriceAxis } from '../../src/ladder/price-axis.ts';
@@ -30,8 +30,8 @@ describe('the price axis', () => {
 });
 
 describe('an own order that is moved to 9.50', () => {
-  const moved = (fields: Partial<Order>): unknown =>
-    marksOf([{ remainingQuantity: '5', ...fields } as Order], SCALE).map((mark) => changeOf(mark, 950, SCALE));
+  const moved = (fields: Partial<OpenOrder>): unknown =>
+    marksOf([{ remainingQuantity: '5', ...fields } as OpenOrder], SCALE).map((mark) => changeOf(mark, 950, SCALE));
   const stop = { orderType: 'stop-limit', stopPrice: '9.00', price: '8.90' } as const;
 
   it('keeps the distance between its stop and its limit', () => {

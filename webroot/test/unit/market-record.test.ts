@@ -97,7 +97,14 @@ describe('the order book', () => {
 });
 
 describe('the tape', () => {
-  const trade = (id: string, time: number): Trade => ({ id, time, price: '1.00', quantity: '5', aggressor: 'buy' });
+  const trade = (id: string, time: number): Trade => ({
+    id,
+    sequence: 1,
+    time,
+    price: '1.00',
+    quantity: '5',
+    aggressor: 'buy',
+  });
 
   it('has the newest trades first, without duplicates', () => {
     const tape = record();

@@ -43,7 +43,7 @@ class Scene {
           stop: () => this.log.push('stop'),
         };
       },
-      trades: async () => [{ id: '1', time: 0, price: '10.00', quantity: '3', aggressor: 'buy' }],
+      trades: async () => [{ id: '1', sequence: 1, time: 0, price: '10.00', quantity: '3', aggressor: 'buy' }],
       ticks: async () => [{ id: '1', time: 0, price: '5.5', quantity: '2' }],
       venueBook: async () => ({
         venue: 'kraken',

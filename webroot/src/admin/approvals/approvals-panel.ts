@@ -57,7 +57,7 @@ export function mount(panel: Panel): void {
         ]),
       ],
       page: async (after) => {
-        const { transfers, next } = await get<{ transfers: Transfer[]; next?: string }>('/v1/transfers', {
+        const { transfers, next } = await get('/v1/transfers', {
           ...filter,
           after,
           limit: 500,

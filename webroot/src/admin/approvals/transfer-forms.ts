@@ -32,8 +32,8 @@ export const APPROVAL_LIMIT: Form = {
   action: 'Show limit',
   next: openForm,
   submit: async ({ asset }): Promise<Form> => {
-    const path = `/v1/assets/${encodeURIComponent(asset)}/approvalLimit`;
-    const { amount } = await get<{ amount: string }>(path);
+    const path = `/v1/assets/${encodeURIComponent(asset)}/approvalLimit` as const;
+    const { amount } = await get(path);
     return {
       title: `Approval limit of ${asset}`,
       inputs: [{ ...AMOUNT, value: amount, hint: 'Transfers up to this amount need no operator.' }],

@@ -1,4 +1,5 @@
 import { html } from 'lit';
+import type { Schema } from '../../../../clients/typescript/src/bourse.ts';
 import { showTo, STAFF } from '../../console/access.ts';
 import { get } from '../../console/calls.ts';
 import { attempt } from '../../console/form.ts';
@@ -9,30 +10,7 @@ import { openDialog } from '../../kit/dialog.ts';
 import type { Column } from '../../kit/table.ts';
 import type { Panel } from '../../workspace/panel.ts';
 
-interface Entry {
-  readonly number: number;
-  readonly time: number;
-  readonly user: string;
-  readonly role: string;
-  readonly credential: string;
-  readonly address: string;
-  readonly call: string;
-  readonly parameters: object;
-  /** Absent while the call runs, and if the gateway died during the call. */
-  readonly status?: number;
-  readonly code?: string;
-  readonly oldValue?: object;
-  readonly newValue?: object;
-}
-
-interface Check {
-  readonly intact: boolean;
-  readonly last: number;
-  readonly hash: string;
-  readonly next?: string;
-  readonly broken?: number;
-  readonly fault?: string;
-}
+type Entry = Schema<'AuditEntry'>;
 
 const SHOWN = ['changes', 'all'].map((value) => ({ value, label: wordText(value) }));
 
@@ -73,7 +51,7 @@ export function mount(panel: Panel): void {
       page: async (after) => {
         const { from, to, ...others } = filter;
         const query = { ...others, ...periodOf(from, to), order: 'newest', after, limit: 200 };
-        const { entries, next } = await get<{ entries: Entry[]; next?: string }>('/v1/audit', query);
+        const { entries, next } = await get('/v1/audit', query);
         return { rows: entries, next };
       },
       heading: ({ number, call }) => `Entry ${number}: ${call}`,
@@ -115,12 +93,12 @@ function details({
 }
 
 async function checkChain(until: AbortSignal): Promise<void> {
-  let check = await get<Check>('/v1/audit/check');
+  let check = await get('/v1/audit/check');
   while (check.intact && check.next !== undefined) {
     if (until.aborted) {
       return;
     }
-    check = await get<Check>('/v1/audit/check', { after: check.next });
+    check = await get('/v1/audit/check', { after: check.next });
   }
   const { intact, last, hash, broken, fault } = check;
   await openDialog(intact ? 'The audit log is intact' : 'The audit log was changed', () => [

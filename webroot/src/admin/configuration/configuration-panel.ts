@@ -1,4 +1,5 @@
 import { html } from 'lit';
+import type { Schema } from '../../../../clients/typescript/src/bourse.ts';
 import reference from '../../../../docs/reference/settings.md?raw';
 import { ifOperator, showTo, STAFF, type ConsoleView } from '../../console/access.ts';
 import { change, get } from '../../console/calls.ts';
@@ -14,12 +15,7 @@ import { documentedSettings, withValues, type Setting } from './settings.ts';
 const PATH = '/v1/configuration';
 const DOCUMENTED = documentedSettings(reference);
 
-interface Revision {
-  readonly version: number;
-  readonly time: number;
-  readonly author: string;
-  readonly values: readonly { readonly key: string; readonly before?: string; readonly after?: string }[];
-}
+type Revision = Schema<'ConfigurationHistory'>['changes'][number];
 
 /** A row with the version of the configuration that the operator has seen. */
 type Seen<Row> = Row & { readonly seen: number };
@@ -53,7 +49,7 @@ function settings(view: ConsoleView): HTMLElement {
     filter: true,
     tools: () => html`<span class="quiet">An option of a process overrides the shared value.</span>`,
     page: async () => {
-      const { version, values } = await get<{ version: number; values: Setting[] }>(PATH);
+      const { version, values } = await get(PATH);
       return { rows: withValues(DOCUMENTED, values).map((setting) => ({ ...setting, seen: version })) };
     },
   }).table.element;
@@ -74,7 +70,7 @@ function history(view: ConsoleView): HTMLElement {
     csv: 'configuration-history',
     empty: 'Nobody has changed the configuration.',
     page: async () => {
-      const { changes } = await get<{ changes: Revision[] }>(`${PATH}/history`, { limit: 1_000 });
+      const { changes } = await get(`${PATH}/history`, { limit: 1_000 });
       const seen = changes.at(-1)?.version ?? 0;
       return { rows: changes.toReversed().map((revision) => ({ ...revision, seen })) };
     },
@@ -118,7 +114,7 @@ function revertForm(revision: Seen<Revision>): Form {
 
 /** Fails if somebody else has made a change since this version. */
 async function save(version: number, values: readonly object[]): Promise<void> {
-  const saved = await change<{ version: number; notes: string[] }>('POST', PATH, { version, values });
+  const saved = await change('POST', PATH, { version, values });
   toast(
     [`Saved as version ${saved.version}`, ...saved.notes].join('. '),
     saved.notes.length > 0 ? 'warning' : 'success',

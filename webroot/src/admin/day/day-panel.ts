@@ -6,7 +6,7 @@ import { OFTEN, RemoteTable } from '../../console/loading.ts';
 import { badge } from '../../console/parts.ts';
 import { timeText } from '../../console/values.ts';
 import type { Panel } from '../../workspace/panel.ts';
-import { possibleOverrides, scheduleOf, type Calendar, type ScheduledDay } from './schedule.ts';
+import { possibleOverrides, scheduleOf, type ScheduledDay } from './schedule.ts';
 
 const WEEKDAY = new Intl.DateTimeFormat('en', { weekday: 'long', timeZone: 'UTC' });
 
@@ -44,10 +44,7 @@ export function mount(panel: Panel): void {
       every: OFTEN,
       tools: () => tools,
       page: async () => {
-        const [calendar, { halted }] = await Promise.all([
-          get<Calendar>('/v1/calendar'),
-          get<{ halted: boolean }>('/v1/market'),
-        ]);
+        const [calendar, { halted }] = await Promise.all([get('/v1/calendar'), get('/v1/market')]);
         const overrides = possibleOverrides(calendar).map((action) => OVERRIDES[action]);
         tools = html`<span data-testid="market-phase">${badge(halted ? 'halted' : calendar.phase)}</span>
           <span class="quiet">Calendar: ${calendar.calendar}</span>

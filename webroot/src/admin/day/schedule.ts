@@ -1,17 +1,9 @@
+import type { Schema } from '../../../../clients/typescript/src/bourse.ts';
 import { timeText, wordText } from '../../console/values.ts';
 
-interface Day {
-  readonly date: string;
-  readonly end?: number;
-  /** The changes of the phase that are still to come. */
-  readonly phases: readonly { readonly phase: string; readonly time: number }[];
-}
+type Day = Schema<'CalendarDay'>;
 
-export interface Calendar {
-  readonly calendar: string;
-  readonly phase: string;
-  readonly days: readonly Day[];
-}
+export type Calendar = Pick<Schema<'TradingCalendar'>, 'calendar' | 'phase' | 'days'>;
 
 export interface ScheduledDay extends Day {
   readonly schedule: string;

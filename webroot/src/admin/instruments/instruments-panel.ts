@@ -1,3 +1,4 @@
+import type { Instrument, With } from '../../../../clients/typescript/src/bourse.ts';
 import { ifOperator, showTo, STAFF } from '../../console/access.ts';
 import { change, get } from '../../console/calls.ts';
 import { formButton, type Form } from '../../console/form.ts';
@@ -11,21 +12,10 @@ import {
   section,
   type ListOptions,
 } from '../../console/parts.ts';
-import { filled, type Limits } from '../../console/values.ts';
+import { filled } from '../../console/values.ts';
 import type { Panel } from '../../workspace/panel.ts';
 
-interface Listing {
-  readonly symbol: string;
-  readonly base: string;
-  readonly quote: string;
-  readonly tickSize: string;
-  readonly lotSize: string;
-  readonly phase: string;
-  readonly makerFeeBps: number;
-  readonly takerFeeBps: number;
-  readonly matchingPolicy: string;
-  readonly delisted?: boolean;
-}
+type Listing = With<Instrument, 'tickSize' | 'phase'>;
 
 const PHASES = [
   'pre-open',
@@ -130,7 +120,7 @@ export function mount(panel: Panel): void {
 }
 
 async function listings(): Promise<readonly Listing[]> {
-  return (await get<{ instruments: Listing[] }>('/v1/instruments')).instruments;
+  return (await get('/v1/instruments')).instruments as Listing[];
 }
 
 async function details(selected: Listing): Promise<unknown> {
@@ -139,8 +129,8 @@ async function details(selected: Listing): Promise<unknown> {
   if (delisted) {
     return section('Trading', facts({ Phase: badge('delisted') }));
   }
-  const path = `/v1/instruments/${encodeURIComponent(symbol)}`;
-  const rules = await get<Partial<Record<string, Limits>>>(`${path}/rules`);
+  const path = `/v1/instruments/${encodeURIComponent(symbol)}` as const;
+  const rules = await get(`${path}/rules`);
   return [
     section(
       'Trading',
@@ -148,7 +138,7 @@ async function details(selected: Listing): Promise<unknown> {
       ...tradingForms(listing, path).map((form) => formButton(form)),
     ),
     Object.entries(RULES).map(([name, rule]) =>
-      ruleSection(symbol, rules[name] ?? {}, { ...rule, path: `${path}/${name}` }),
+      ruleSection(symbol, rules[name as 'limits' | 'fees' | 'priceBand'] ?? {}, { ...rule, path: `${path}/${name}` }),
     ),
   ];
 }

@@ -5,12 +5,12 @@ import { badge, facts, section } from '../../console/parts.ts';
 import { timeText, wordText } from '../../console/values.ts';
 import { openDialog } from '../../kit/dialog.ts';
 import { saveFile } from '../../kit/download.ts';
-import { fromBase64, type KycDocument, type Verification } from '../../registration/documents.ts';
+import { fromBase64, type KycDocument } from '../../registration/documents.ts';
 
 /** The documents of an account, and the decisions that its state allows. */
 export async function identityDetails(account: number): Promise<unknown> {
-  const path = `/v1/verifications/${account}`;
-  const { verification, since, reason, documents, user } = await get<Verification>(path);
+  const path = `/v1/verifications/${account}` as const;
+  const { verification, since, reason, documents, user } = await get(path);
   const decide = (action: string, decision: string, form: Partial<Form>): unknown =>
     formButton({
       title: `${action} ${user}`,
@@ -55,8 +55,8 @@ export async function identityDetails(account: number): Promise<unknown> {
   );
 }
 
-async function view(path: string, { fileName, sha256 }: KycDocument): Promise<void> {
-  const { content } = await get<{ content: string }>(`${path}/documents/${sha256}`);
+async function view(path: `/v1/verifications/${number}`, { fileName, sha256 }: KycDocument): Promise<void> {
+  const { content } = await get(`${path}/documents/${sha256}`);
   const file = new Blob([fromBase64(content)], { type: 'application/octet-stream' });
   const shown = await pictureOf(file, fileName).catch(
     () => 'This file is no picture. A stranger has sent it, so open it with care.',

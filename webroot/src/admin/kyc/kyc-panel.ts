@@ -20,7 +20,7 @@ const QUEUE: ListOptions<Verification> = {
   empty: 'No account waits for a decision.',
   every: SELDOM,
   page: async () => {
-    const { verifications } = await get<{ verifications: Verification[] }>('/v1/verifications', { limit: 1_000 });
+    const { verifications } = await get('/v1/verifications', { limit: 1_000 });
     return { rows: verifications };
   },
   heading: ({ user, account }) => `${user}, account ${account}`,

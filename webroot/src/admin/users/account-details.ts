@@ -1,8 +1,6 @@
-import type { Account } from '../../../../clients/typescript/src/bourse.ts';
 import { change, get } from '../../console/calls.ts';
 import { formButton, type Form } from '../../console/form.ts';
 import { badge, facts, ruleSection, section } from '../../console/parts.ts';
-import type { Limits } from '../../console/values.ts';
 import { formatDecimal } from '../../format/number.ts';
 import { depositForm } from '../approvals/transfer-forms.ts';
 import { identityDetails } from '../kyc/identity-details.ts';
@@ -18,10 +16,10 @@ const LIMITS = {
 
 /** The state, identity, risk limits and balances of an account. */
 export async function accountDetails(account: number): Promise<unknown> {
-  const path = `/v1/accounts/${account}`;
+  const path = `/v1/accounts/${account}` as const;
   const [{ killed, closed, balances }, { limits }, identity] = await Promise.all([
-    get<Account & { closed: boolean }>('/v1/account', { account }),
-    get<{ limits: Limits }>(`${path}/limits`),
+    get('/v1/account', { account }),
+    get(`${path}/limits`),
     identityDetails(account),
   ]);
   const killSwitch: Form = {

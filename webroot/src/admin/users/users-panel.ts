@@ -1,24 +1,19 @@
 import { html, nothing } from 'lit';
+import type { Schema, With } from '../../../../clients/typescript/src/bourse.ts';
 import { ifOperator, showTo, STAFF, USERS } from '../../console/access.ts';
 import { change, get } from '../../console/calls.ts';
 import { formButton, showSecrets, type Form } from '../../console/form.ts';
 import { badge, badgeColumn, DetailedList, facts, filterInput, section } from '../../console/parts.ts';
 import { filled, timeText, wordText } from '../../console/values.ts';
-import { revokeButton, type Key } from '../../keys/key.ts';
+import { revokeButton } from '../../keys/key.ts';
 import type { Column } from '../../kit/table.ts';
 import type { Panel } from '../../workspace/panel.ts';
 import { accountDetails } from './account-details.ts';
 
 const PAGE = 500;
 
-interface User {
-  readonly user: string;
-  readonly role: string;
-  readonly creationTime: number;
-  readonly enabled: boolean;
-  readonly keys: number;
-  readonly account?: number;
-}
+/** A user as operators see one. */
+type User = With<Schema<'User'>, 'creationTime' | 'enabled' | 'keys'>;
 
 const COLUMNS: readonly Column<User>[] = [
   { title: 'User', text: (user) => user.user },
@@ -57,12 +52,12 @@ export function mount(panel: Panel): void {
       empty: 'No user has this name, role or account.',
       tools: () => [filterInput('Find user', find), ifOperator(formButton(NEW_USER))],
       page: async (after) => {
-        const { users, next } = await get<{ users: User[]; next?: string }>('/v1/users', {
+        const { users, next } = await get('/v1/users', {
           search,
           after,
           limit: PAGE,
         });
-        return { rows: users, next };
+        return { rows: users as User[], next };
       },
       heading: ({ user }) => user,
       details,
@@ -76,8 +71,8 @@ function statusOf({ enabled }: User): string {
 }
 
 async function details({ user: name }: User): Promise<unknown> {
-  const path = `/v1/users/${encodeURIComponent(name)}`;
-  const user = await get<User & { sessions: number; keyList: Key[] }>(path);
+  const path = `/v1/users/${encodeURIComponent(name)}` as const;
+  const user = (await get(path)) as With<User, 'keyList'>;
   const keys = user.keyList.map(
     (key) =>
       html`<div class="console-buttons">

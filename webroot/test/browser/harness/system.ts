@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { Bourse } from '../../../../clients/typescript/src/bourse.ts';
+import { Bourse, type Method } from '../../../../clients/typescript/src/bourse.ts';
 
 /** Address of the running Bourse. */
 export const SERVER = process.env['BOURSE_SERVER'] ?? 'http://127.0.0.1:8080';
@@ -31,8 +31,8 @@ export async function operator(): Promise<User> {
 }
 
 /** Makes a call as the first operator. */
-export async function operate<T = any>(method: string, path: string, body?: unknown): Promise<T> {
-  return (await operator()).api.call<T>(method, path, body);
+export async function operate<M extends Method, Path extends string>(method: M, path: Path, body?: unknown) {
+  return (await operator()).api.call(method, path, body);
 }
 
 /** Registers a trader who has no account. */

@@ -1,22 +1,11 @@
-/*
- * Tests the client with a running exchange. BOURSE_URL is its address. BOURSE_USER and BOURSE_PASSWORD are those of a
- * user with a verified account and some money. Run in the folder webroot:
- *
- *   npm run --silent test:compile && node --experimental-websocket --test target/test/clients/typescript/test/live.js
- */
+/* Tests the client with a running exchange at BOURSE_URL that has demo accounts. */
 
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { readFile } from 'node:fs/promises';
 import { describe, it } from 'node:test';
-import { Bourse, pathOf, type AccountEvent, type Query } from '../src/bourse.ts';
-import type { OrderBook } from '../src/types.ts';
+import { Bourse, pathOf, type AccountEvent, type OrderBook, type Query } from '../src/node.ts';
 
-const README = '../clients/typescript/README.md';
 const SYMBOL = 'AERO01';
 const url = process.env['BOURSE_URL'] ?? 'http://localhost:8080';
-const user = process.env['BOURSE_USER'] ?? '';
-const password = process.env['BOURSE_PASSWORD'] ?? '';
 
 /** Returns the first items, then ends the loop. */
 async function first<T>(count: number, items: AsyncIterable<T>): Promise<readonly T[]> {
@@ -38,9 +27,9 @@ function assertOrdered({ bids, asks }: OrderBook): void {
   );
 }
 
-describe('the client with a running exchange', { timeout: 60_000 }, () => {
+describe('the client with a running exchange', { timeout: 120_000 }, async () => {
   const anyone = new Bourse(url);
-  const trader = new Bourse(url, { user, password });
+  const trader = await Bourse.demo(url);
 
   it('reads the market without a user', async () => {
     const symbols = (await anyone.instruments()).map(({ symbol }) => symbol);
@@ -67,6 +56,22 @@ describe('the client with a running exchange', { timeout: 60_000 }, () => {
       [once.id],
     );
     assert.equal((await trader.cancel('client:sent twice')).cancelledQuantity, '7');
+  });
+
+  it('replaces an order, and cancels all', async () => {
+    const [order] = await Promise.all([SYMBOL, 'BANK01', 'BANK02'].map((one) => trader.buy(one, 7, { price: '1.00' })));
+    await trader.replace(order?.id ?? '', { quantity: 5, price: '1.01' });
+    assert.deepEqual(
+      (await trader.orders({ symbol: SYMBOL })).map(({ quantity, price }) => [quantity, price]),
+      [['5', '1.01']],
+    );
+    assert.deepEqual([await trader.cancelAll(SYMBOL), await trader.cancelAll(), await trader.orders()], [1, 2, []]);
+  });
+
+  it('signs in with a password', async () => {
+    const credentials = { user: `ts${Date.now()}`, password: 'a long enough password' };
+    await anyone.call('POST', '/v1/user', credentials);
+    assert.deepEqual((await new Bourse(url, credentials).call('GET', '/v1/keys')).keys, []);
   });
 
   it('delivers the events of an order in order and from any sequence on', async () => {
@@ -101,7 +106,7 @@ describe('the client with a running exchange', { timeout: 60_000 }, () => {
   });
 
   it('signs requests with a key', async () => {
-    const key = await trader.call<{ key: string; secret: string }>('POST', '/v1/keys', {
+    const key = await trader.call('POST', '/v1/keys', {
       label: 'test',
       scopes: ['read'],
     });
@@ -115,26 +120,5 @@ describe('the client with a running exchange', { timeout: 60_000 }, () => {
     await assert.rejects(trader.buy(SYMBOL, '-1'), { status: 400, field: 'quantity' });
     await assert.rejects(first(1, anyone.trades('NONE', '1')), { code: 'unknown-instrument' });
     await assert.rejects(first(1, anyone.events()), { status: 400 });
-  });
-
-  it('works as in the README', async () => {
-    const [, example = ''] = /```ts\n(.*?)```/s.exec(await readFile(README, 'utf8')) ?? [];
-    const program = example
-      .replace('./bourse/bourse.ts', new URL('../src/bourse.js', import.meta.url).href)
-      .replace('http://localhost:8080', url)
-      .replace('alice', user)
-      .replace('correct horse battery', password);
-    const flags = ['--experimental-websocket', '--input-type=module', '--eval'];
-    const node = spawn(process.execPath, [...flags, program], { timeout: 50_000 });
-    let faults = '';
-    node.stderr.on('data', (text: Buffer) => (faults += text.toString()));
-    let output = '';
-    for await (const text of node.stdout) {
-      output += text;
-      if (/status: 'filled'[^]*\n\d+\.\d\d \d+\n/.test(output)) {
-        node.kill();
-      }
-    }
-    assert.match(output, /status: 'filled'[^]*\n\d+\.\d\d \d+\n/, faults);
   });
 });
