@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
@@ -28,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the page, the clients and the examples of the README with one process of {@code ./bourse run}. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LiveMarketIT {
+    private static final int BINARY_PORT = FreePorts.tcp();
+
     @TempDir
     private static Path folder = Path.of("");
 
@@ -43,6 +44,8 @@ class LiveMarketIT {
                 FreePorts.firstOf(NodePorts.OF_A_NODE),
                 "--config",
                 settings.toString(),
+                "--gateway.binary=true",
+                "--gateway.binary-port=" + BINARY_PORT,
                 "--calendar=" + calendarAtNoon());
         awaitOffers();
     }
@@ -82,27 +85,38 @@ class LiveMarketIT {
     }
 
     @Test
-    @DisplayName("The Python client places each order once, and follows trades and its own orders without gaps")
+    @DisplayName("The Python client installs from its wheel, runs the examples of its README, and passes its tests")
     void thePythonClientTrades() throws Exception {
-        Assumptions.assumeTrue(
-                Command.run(Map.of(), "sh", "-c", "command -v python3").code() == 0, "there is no python3");
-        testClient("dora", "PYTHONDONTWRITEBYTECODE=1 python3 clients/python/test_bourse.py");
+        ClientReadme python = client("python");
+
+        assertThat(python.runInPython())
+                .containsPattern("bought \\d+\nopen 20\ncancelled 1\nnext trade \\d+ at \\d")
+                .contains("positions 1", "Name: close, dtype: float64", "volume");
+        python.shell("venv/bin/python -B -m unittest discover \"$SOURCE/tests\"");
     }
 
     @Test
-    @DisplayName("The TypeScript client does the same, and the example of its README works")
-    void theTypeScriptClientTrades() throws Exception {
-        testClient(
-                "erin",
-                "cd webroot && node --experimental-websocket --test target/test/clients/typescript/test/live.js");
+    @DisplayName("The npm package installs, runs the examples of its README, and has their types")
+    void theNpmPackageTrades() throws Exception {
+        assertThat(client("typescript").runInNode())
+                .containsPattern("bought \\d+\nopen 20\ncancelled 1\nnext trade \\d+ at \\d")
+                .contains("positions 1");
     }
 
-    /** Runs the tests of a client in the root of the repository, for a new user with money. */
-    private static void testClient(String user, String command) throws IOException, InterruptedException {
-        Customer customer = Customer.register(address() + "/", gatewayFolder(), user, "100000.00");
-        shell(
-                Map.of("BOURSE_URL", address(), "BOURSE_USER", customer.user(), "BOURSE_PASSWORD", customer.password()),
-                command);
+    @Test
+    @DisplayName("The jar of the Java client runs the example of its README on Java 17")
+    void theJavaClientTrades() throws Exception {
+        assertThat(client("java").runInJava17()).containsPattern("(?s)bought \\d+ at .*open 20\ncancelled bid");
+    }
+
+    @Test
+    @DisplayName("The TypeScript client passes its tests, and each WebSocket speaks as the AsyncAPI document says")
+    void theTypeScriptClientTrades() throws Exception {
+        shell(Map.of("BOURSE_URL", address()), "cd clients/typescript && npm run --silent test:live");
+    }
+
+    private static ClientReadme client(String name) throws IOException {
+        return new ClientReadme(name, Files.createDirectory(folder.resolve(name)), address(), BINARY_PORT);
     }
 
     /** Trading hours in a zone where it is noon now. The day has a close to move, and does not end during the tests. */

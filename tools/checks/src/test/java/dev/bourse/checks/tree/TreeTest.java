@@ -108,12 +108,18 @@ class TreeTest {
     }
 
     @Test
-    void theChangelogHasThisVersion() throws IOException {
+    void theChangelogAndTheClientsHaveThisVersion() throws IOException {
         Path changelog = Repository.root().resolve("CHANGELOG.md");
         Matcher version = Pattern.compile("<artifactId>bourse</artifactId>\\s*<version>([0-9.]+)(-SNAPSHOT)?</version>")
                 .matcher(text(Repository.root().resolve("pom.xml")));
         assertThat(version.find()).as("pom.xml has a version").isTrue();
         assertThat(changelog).exists().content().contains(version.group(1));
+        assertThat(Repository.root().resolve("clients/python/pyproject.toml"))
+                .content()
+                .contains("version = \"" + version.group(1) + '"');
+        assertThat(Repository.root().resolve("clients/typescript/package.json"))
+                .content()
+                .contains("\"version\": \"" + version.group(1) + '"');
     }
 
     @Test
