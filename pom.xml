@@ -11,9 +11,6 @@
   <description>An exchange and real-time market analysis platform</description>
 
   <modules>
-    <module>build/style</module>
-    <module>build/jars</module>
-    <module>launcher</module>
     <module>shared/market</module>
     <module>shared/platform</module>
     <module>shared/servers/programs</module>
@@ -37,10 +34,10 @@
     <module>verticles/history</module>
     <module>tools/simulation</module>
     <module>verticles/standalone</module>
+    <module>tools/cli/develop</module>
     <module>tools/cli</module>
     <module>tools/chaos</module>
     <module>tools/bench</module>
-    <module>build/lint</module>
     <module>tools/checks</module>
   </modules>
 
@@ -48,7 +45,6 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
-    <class-path.prefix/>
 
     <!-- libraries -->
     <vertx.version>5.2.3</vertx.version>
@@ -99,6 +95,12 @@
     <jar-plugin.version>3.5.0</jar-plugin.version>
     <exec-plugin.version>3.6.4</exec-plugin.version>
     <resources-plugin.version>3.4.0</resources-plugin.version>
+    <dependency-plugin.version>3.8.1</dependency-plugin.version>
+    <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
+    <shade-plugin.version>3.6.2</shade-plugin.version>
+    <enforcer-plugin.version>3.7.0</enforcer-plugin.version>
+    <spotless-plugin.version>3.11.0</spotless-plugin.version>
+    <checkstyle-plugin.version>3.6.0</checkstyle-plugin.version>
     <jacoco.version>0.8.15</jacoco.version>
 
     <!-- What the running system needs of the JDK's internals; the fat jars' manifests say the same. -->
@@ -112,8 +114,12 @@
     <other-tests.skip>false</other-tests.skip>
     <skipTests>${other-tests.skip}</skipTests>
     <jacoco.line></jacoco.line>
-    <!-- The class that a module's jar runs. Below verticles, build/jars makes a fat jar of such a module. -->
+    <!-- The class that a module's jar runs. -->
     <main.class></main.class>
+    <!-- Whether the jar finds its libraries in the folder lib beside it, into which the dependency plugin copies them. -->
+    <runs-in-place>false</runs-in-place>
+    <!-- The fat jars take a minute, so the script skips them unless a command needs them. -->
+    <fat-jars.skip>false</fat-jars.skip>
   </properties>
 
   <dependencyManagement>
@@ -132,11 +138,12 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-launcher</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-platform</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-platform</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-market</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-develop</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-programs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-servers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-programs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-database</artifactId><version>${project.version}</version></dependency>
@@ -161,8 +168,6 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-chaos</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-chaos-venues</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-bench</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-style</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-jars</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>${hazelcast.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
@@ -190,8 +195,6 @@
       <dependency><groupId>com.microsoft.onnxruntime</groupId><artifactId>onnxruntime</artifactId><version>${onnxruntime.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
 
-      <dependency><groupId>com.palantir.javaformat</groupId><artifactId>palantir-java-format</artifactId><version>${palantir-java-format.version}</version></dependency>
-      <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>${checkstyle.version}</version></dependency>
 
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
@@ -220,8 +223,67 @@
   </dependencies>
 
   <build>
+    <defaultGoal>package</defaultGoal>
     <pluginManagement>
       <plugins>
+        <!-- The fat jar of a group: bourse-NAME-VERSION-fat.jar. -->
+        <plugin>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>${shade-plugin.version}</version>
+          <executions>
+            <execution>
+              <id>fat-jar</id>
+              <goals><goal>shade</goal></goals>
+              <configuration>
+                <skip>${fat-jars.skip}</skip>
+                <shadedArtifactAttached>true</shadedArtifactAttached>
+                <shadedClassifierName>fat</shadedClassifierName>
+                <createDependencyReducedPom>false</createDependencyReducedPom>
+                <filters>
+                  <filter>
+                    <artifact>*:*</artifact>
+                    <excludes>
+                      <!-- What describes a single jar. -->
+                      <exclude>META-INF/INDEX.LIST</exclude>
+                      <exclude>META-INF/*.SF</exclude>
+                      <exclude>META-INF/*.DSA</exclude>
+                      <exclude>META-INF/*.RSA</exclude>
+                      <exclude>**/module-info.class</exclude>
+                      <!-- 210 MB of libraries for other systems than Linux. -->
+                      <exclude>ai/onnxruntime/native/osx-*/**</exclude>
+                      <exclude>*.so_macos_*</exclude>
+                      <exclude>*.so_windows_*</exclude>
+                      <exclude>**/*.dll</exclude>
+                    </excludes>
+                  </filter>
+                </filters>
+                <transformers>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                    <manifestEntries><Multi-Release>true</Multi-Release></manifestEntries>
+                  </transformer>
+                </transformers>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <!-- A copy, so that the build works for users who cannot read the Maven repository of the one who made it. -->
+        <plugin>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <version>${dependency-plugin.version}</version>
+          <executions>
+            <execution>
+              <id>libraries</id>
+              <phase>package</phase>
+              <goals><goal>copy-dependencies</goal></goals>
+              <configuration>
+                <includeScope>runtime</includeScope>
+                <outputDirectory>${project.build.directory}/lib</outputDirectory>
+                <silent>true</silent>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
@@ -241,7 +303,26 @@
     </pluginManagement>
 
     <plugins>
-      <!-- One compiler for all modules, in the JVM of Maven. So Maven needs the JDK 25. Error Prone runs in build/lint. -->
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>${enforcer-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>requirements</id>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>Bourse needs a JDK 25, and Maven runs on ${java.version}. Point JAVA_HOME to one, or use ./bourse, which looks for it.</message>
+                </requireJavaVersion>
+                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- One compiler for all modules, in the JVM of Maven. Error Prone runs in tools/checks/lint. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -260,22 +341,15 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>${jar-plugin.version}</version>
         <configuration>
-          <skipIfEmpty>true</skipIfEmpty>
-          <!-- For build/lint, './bourse test' needs the jars of tests although it skips their compilation. -->
+          <!-- Maven looks for the jars of tests even in a build that skips their compilation. -->
           <skip>false</skip>
           <archive>
-            <!--
-              Each jar runs where it was built. Its class path names the jars of this machine; the fat jar has none. All jars
-              name a library in the same way, because the JVM opens it once for each name.
-            -->
             <manifest>
-              <addClasspath>true</addClasspath>
-              <classpathLayoutType>custom</classpathLayoutType>
-              <customClasspathLayout>${class-path.prefix}$${artifact.file}</customClasspathLayout>
+              <addClasspath>${runs-in-place}</addClasspath>
+              <classpathPrefix>lib/</classpathPrefix>
             </manifest>
             <manifestEntries>
-              <Main-Class>dev.bourse.launcher.Launcher</Main-Class>
-              <Bourse-Main-Class>${main.class}</Bourse-Main-Class>
+              <Main-Class>${main.class}</Main-Class>
               <Implementation-Title>${project.name}</Implementation-Title>
               <Implementation-Version>${project.version}</Implementation-Version>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
@@ -290,7 +364,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>${surefire.version}</version>
         <configuration>
-          <argLine>@{jacoco.line} ${jvm.opens} ${jvm.tests}</argLine>
+          <!-- No class named *Test may start a process, as './bourse test' promises for its option quick. The JDK refuses with this text. -->
+          <argLine>@{jacoco.line} ${jvm.opens} ${jvm.tests} -Djdk.lang.Process.launchMechanism=only_an_IT_may_start_a_process</argLine>
           <excludes>
             <exclude>**/*IT.java</exclude>
           </excludes>
@@ -329,6 +404,70 @@
   </build>
 
   <profiles>
+    <!--
+      Generates the codecs of a module's SBE schemas. The module names them in codecs.schemas, and the folder of one's
+      package in codecs.package. Unchanged schemas are skipped, or each build would compile all that depends on them.
+    -->
+    <profile>
+      <id>codecs</id>
+      <activation>
+        <file><exists>${basedir}/src/main/resources/protocol</exists></file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>${build-helper-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>codecs</id>
+                <phase>initialize</phase>
+                <goals><goal>add-source</goal><goal>uptodate-property</goal></goals>
+                <configuration>
+                  <sources><source>${project.build.directory}/generated-sources/sbe</source></sources>
+                  <name>codecs.current</name>
+                  <value>true</value>
+                  <else>false</else>
+                  <fileSet>
+                    <directory>${project.basedir}/src/main/resources/protocol</directory>
+                    <outputDirectory>${project.build.directory}/generated-sources/sbe</outputDirectory>
+                    <mapper><type>merge</type><to>${codecs.package}/MessageHeaderEncoder.java</to></mapper>
+                  </fileSet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>codecs</id>
+                <?m2e execute onConfiguration?>
+                <phase>generate-sources</phase>
+                <!-- In its own JVM, because the tool reads system properties and modules are built at the same time. -->
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <skip>${codecs.current}</skip>
+                  <executable>${java.home}/bin/java</executable>
+                  <workingDirectory>${project.basedir}/src/main/resources/protocol</workingDirectory>
+                  <includePluginDependencies>true</includePluginDependencies>
+                  <commandlineArgs>-XX:TieredStopAtLevel=1 -Dsbe.output.dir=../../../../target/generated-sources/sbe -Dsbe.validation.stop.on.error=true -Dsbe.validation.warnings.fatal=true -classpath %classpath uk.co.real_logic.sbe.SbeTool ${codecs.schemas}</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+            <dependencies>
+              <dependency>
+                <groupId>uk.co.real-logic</groupId>
+                <artifactId>sbe-tool</artifactId>
+                <version>${sbe.version}</version>
+              </dependency>
+            </dependencies>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- './bourse test' with coverage. The report is in the module checks. -->
     <profile>
       <id>coverage</id>
@@ -354,26 +493,64 @@
         </plugins>
       </build>
     </profile>
-    <!--
-      The short build of './bourse run': jars without fat jars, without tests and without checks of the code.
-      It has folders of its own, so that the full build checks everything.
-    -->
+    <!-- The checks of the sources of all modules: format, Checkstyle, Error Prone and NullAway. -->
     <profile>
-      <id>run</id>
-      <properties>
-        <maven.test.skip>true</maven.test.skip>
-      </properties>
+      <id>lint</id>
+      <modules>
+        <module>tools/checks/lint</module>
+      </modules>
       <build>
-        <directory>${project.basedir}/target/run</directory>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <version>${spotless-plugin.version}</version>
+            <inherited>false</inherited>
             <configuration>
-              <showWarnings>false</showWarnings>
-              <compilerArgs combine.self="override"/>
-              <annotationProcessorPaths combine.self="override"/>
+              <java>
+                <includes><include>**/src/*/java/**/*.java</include></includes>
+                <excludes>
+                  <exclude>**/target/**</exclude>
+                  <exclude>**/node_modules/**</exclude>
+                </excludes>
+                <palantirJavaFormat>
+                  <version>${palantir-java-format.version}</version>
+                  <formatJavadoc>true</formatJavadoc>
+                </palantirJavaFormat>
+              </java>
             </configuration>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals><goal>check</goal></goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+            <version>${checkstyle-plugin.version}</version>
+            <inherited>false</inherited>
+            <configuration>
+              <configLocation>tools/checks/lint/checkstyle.xml</configLocation>
+              <sourceDirectories><sourceDirectory>${project.basedir}</sourceDirectory></sourceDirectories>
+              <includes>**/src/*/java/**/*.java</includes>
+              <excludes>**/target/**,**/node_modules/**</excludes>
+              <includeResources>false</includeResources>
+              <includeTestResources>false</includeTestResources>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals><goal>check</goal></goals>
+              </execution>
+            </executions>
+            <dependencies>
+              <dependency>
+                <groupId>com.puppycrawl.tools</groupId>
+                <artifactId>checkstyle</artifactId>
+                <version>${checkstyle.version}</version>
+              </dependency>
+            </dependencies>
           </plugin>
         </plugins>
       </build>

@@ -20,6 +20,8 @@
   <properties>
     <!-- The programs of members need not run on the newest Java. -->
     <maven.compiler.release>17</maven.compiler.release>
+    <codecs.schemas>binary.xml</codecs.schemas>
+    <codecs.package>dev/bourse/client/protocol</codecs.package>
   </properties>
 
   <dependencies>
@@ -66,41 +68,6 @@
             <manifestEntries><Automatic-Module-Name>dev.bourse.client</Automatic-Module-Name></manifestEntries>
           </archive>
         </configuration>
-      </plugin>
-      <!-- The codecs of src/main/resources/protocol/binary.xml. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>codecs</id>
-            <phase>generate-sources</phase>
-            <!-- In its own JVM: the tool reads system properties, and the core runs it at the same time. -->
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <includePluginDependencies>true</includePluginDependencies>
-              <sourceRoot>${project.build.directory}/generated-sources/sbe</sourceRoot>
-              <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-Dsbe.output.dir=${project.build.directory}/generated-sources/sbe</argument>
-                <argument>-Dsbe.validation.stop.on.error=true</argument>
-                <argument>-Dsbe.validation.warnings.fatal=true</argument>
-                <argument>-classpath</argument>
-                <classpath/>
-                <argument>uk.co.real_logic.sbe.SbeTool</argument>
-                <argument>${project.basedir}/src/main/resources/protocol/binary.xml</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-        <dependencies>
-          <dependency>
-            <groupId>uk.co.real-logic</groupId>
-            <artifactId>sbe-tool</artifactId>
-            <version>${sbe.version}</version>
-          </dependency>
-        </dependencies>
       </plugin>
     </plugins>
   </build>

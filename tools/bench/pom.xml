@@ -15,16 +15,13 @@
 
   <properties>
     <main.class>dev.bourse.bench.Benchmarks</main.class>
+    <runs-in-place>true</runs-in-place>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-cli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.bourse</groupId>
-      <artifactId>bourse-launcher</artifactId>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
@@ -45,7 +42,11 @@
   </dependencies>
 
   <build>
+    <finalName>${project.artifactId}</finalName>
     <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

@@ -15,14 +15,11 @@
 
   <properties>
     <main.class>dev.bourse.chaos.ChaosCommand</main.class>
+    <runs-in-place>true</runs-in-place>
     <skipTests>${last-tests.skip}</skipTests>
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>dev.bourse</groupId>
-      <artifactId>bourse-launcher</artifactId>
-    </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-cli</artifactId>
@@ -52,4 +49,13 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <finalName>${project.artifactId}</finalName>
+    <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -31,10 +31,6 @@
   <dependencies>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-launcher</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.bourse</groupId>
       <artifactId>bourse-market</artifactId>
     </dependency>
     <dependency>
@@ -119,6 +115,10 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
+      <artifactId>bourse-develop</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
       <artifactId>bourse-cli</artifactId>
     </dependency>
     <dependency>
@@ -132,17 +132,6 @@
     <dependency>
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-bench</artifactId>
-      <exclusions>
-        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.bourse</groupId>
-      <artifactId>bourse-jars</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.bourse</groupId>
-      <artifactId>bourse-style</artifactId>
       <exclusions>
         <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>

@@ -15,12 +15,17 @@
 
   <properties>
     <main.class>dev.bourse.cli.Bourse</main.class>
+    <runs-in-place>true</runs-in-place>
     <forkCount>2</forkCount>
     <!-- In this order, both JVMs end at about the same time. -->
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-develop</artifactId>
+    </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-standalone</artifactId>
@@ -36,4 +41,13 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <finalName>${project.artifactId}</finalName>
+    <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -20,10 +20,6 @@
   <dependencies>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-launcher</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.bourse</groupId>
       <artifactId>bourse-platform</artifactId>
     </dependency>
     <dependency>
@@ -46,8 +42,7 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
+        <artifactId>maven-shade-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -20,10 +20,6 @@
   <dependencies>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-launcher</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.bourse</groupId>
       <artifactId>bourse-platform</artifactId>
     </dependency>
     <dependency>
@@ -55,4 +51,12 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-shade-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>

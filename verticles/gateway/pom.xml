@@ -20,10 +20,6 @@
   <dependencies>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-launcher</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.bourse</groupId>
       <artifactId>bourse-platform</artifactId>
     </dependency>
     <dependency>
@@ -64,4 +60,12 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-shade-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>

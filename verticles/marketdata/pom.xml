@@ -15,13 +15,11 @@
 
   <properties>
     <main.class>dev.bourse.marketdata.MarketDataApplication</main.class>
+    <codecs.schemas>multicast.xml</codecs.schemas>
+    <codecs.package>dev/bourse/marketdata/protocol</codecs.package>
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>dev.bourse</groupId>
-      <artifactId>bourse-launcher</artifactId>
-    </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-platform</artifactId>
@@ -58,39 +56,8 @@
 
   <build>
     <plugins>
-      <!-- The codecs of src/main/resources/protocol/multicast.xml. -->
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>codecs</id>
-            <phase>generate-sources</phase>
-            <goals><goal>java</goal></goals>
-            <configuration>
-              <mainClass>uk.co.real_logic.sbe.SbeTool</mainClass>
-              <includeProjectDependencies>false</includeProjectDependencies>
-              <includePluginDependencies>true</includePluginDependencies>
-              <sourceRoot>${project.build.directory}/generated-sources/sbe</sourceRoot>
-              <systemProperties>
-                <systemProperty><key>sbe.output.dir</key><value>${project.build.directory}/generated-sources/sbe</value></systemProperty>
-                <systemProperty><key>sbe.target.language</key><value>java</value></systemProperty>
-                <systemProperty><key>sbe.validation.stop.on.error</key><value>true</value></systemProperty>
-                <systemProperty><key>sbe.validation.warnings.fatal</key><value>true</value></systemProperty>
-              </systemProperties>
-              <arguments>
-                <argument>${project.basedir}/src/main/resources/protocol/multicast.xml</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-        <dependencies>
-          <dependency>
-            <groupId>uk.co.real-logic</groupId>
-            <artifactId>sbe-tool</artifactId>
-            <version>${sbe.version}</version>
-          </dependency>
-        </dependencies>
+        <artifactId>maven-shade-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -15,19 +15,9 @@
 
   <properties>
     <main.class>dev.bourse.standalone.StandaloneApplication</main.class>
-    <!-- The JDK's AOT cache takes only relative names. ./bourse sets the exact way from the jar up to the root folder. -->
-    <way.up>../../../../../../../../../../../..</way.up>
-    <class-path.prefix>${way.up}</class-path.prefix>
-    <forkCount>2</forkCount>
-    <!-- In this order, both JVMs end at about the same time. -->
-    <failsafe.runOrder>alphabetical</failsafe.runOrder>
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>dev.bourse</groupId>
-      <artifactId>bourse-launcher</artifactId>
-    </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-platform</artifactId>
@@ -82,39 +72,12 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- Only for the order of the build. -->
-    <dependency>
-      <groupId>dev.bourse</groupId>
-      <artifactId>bourse-jars</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
     <plugins>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <!-- All groups are built now. -->
-          <execution>
-            <id>fat-jars</id>
-            <phase>package</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments>
-                <argument>-XX:+UseSerialGC</argument>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-classpath</argument>
-                <argument>${project.basedir}/../../build/jars/target/bourse-jars-${project.version}.jar</argument>
-                <argument>dev.bourse.jars.FatJarsApplication</argument>
-                <argument>${project.basedir}/..</argument>
-                <argument>${project.version}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
+        <artifactId>maven-shade-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

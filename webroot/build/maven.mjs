@@ -62,6 +62,15 @@ const STEPS = /** @type {Record<string, () => void>} */ ({
             npm('run', '--silent', 'test');
         });
     },
+    // For './bourse format'.
+    format: () => {
+        modules();
+        npm('run', '--silent', 'format');
+    },
+    'format-check': () => {
+        modules();
+        npm('run', '--silent', 'format:check');
+    },
     // For './bourse screenshots' and './bourse bench page'.
     tool: () => {
         const [name, ...options] = process.argv.slice(3);

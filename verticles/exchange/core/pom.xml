@@ -13,6 +13,11 @@
   <artifactId>bourse-exchange-core</artifactId>
   <name>Bourse exchange core</name>
 
+  <properties>
+    <codecs.schemas>core.xml sequencer.xml</codecs.schemas>
+    <codecs.package>dev/bourse/exchange/protocol</codecs.package>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.bourse</groupId>
@@ -23,44 +28,4 @@
       <artifactId>agrona</artifactId>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- The codecs of src/main/resources/protocol. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>codecs</id>
-            <phase>generate-sources</phase>
-            <goals><goal>java</goal></goals>
-            <configuration>
-              <mainClass>uk.co.real_logic.sbe.SbeTool</mainClass>
-              <includeProjectDependencies>false</includeProjectDependencies>
-              <includePluginDependencies>true</includePluginDependencies>
-              <sourceRoot>${project.build.directory}/generated-sources/sbe</sourceRoot>
-              <systemProperties>
-                <systemProperty><key>sbe.output.dir</key><value>${project.build.directory}/generated-sources/sbe</value></systemProperty>
-                <systemProperty><key>sbe.target.language</key><value>java</value></systemProperty>
-                <systemProperty><key>sbe.validation.stop.on.error</key><value>true</value></systemProperty>
-                <systemProperty><key>sbe.validation.warnings.fatal</key><value>true</value></systemProperty>
-              </systemProperties>
-              <arguments>
-                <argument>${project.basedir}/src/main/resources/protocol/core.xml</argument>
-                <argument>${project.basedir}/src/main/resources/protocol/sequencer.xml</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-        <dependencies>
-          <dependency>
-            <groupId>uk.co.real-logic</groupId>
-            <artifactId>sbe-tool</artifactId>
-            <version>${sbe.version}</version>
-          </dependency>
-        </dependencies>
-      </plugin>
-    </plugins>
-  </build>
 </project>

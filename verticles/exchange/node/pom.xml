@@ -21,10 +21,6 @@
   <dependencies>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-launcher</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.bourse</groupId>
       <artifactId>bourse-exchange-client</artifactId>
     </dependency>
     <dependency>
@@ -38,4 +34,12 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-shade-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>

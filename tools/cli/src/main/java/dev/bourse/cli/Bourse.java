@@ -5,6 +5,7 @@ import dev.bourse.cli.analyse.AnalyseCommand;
 import dev.bourse.cli.backtest.BacktestCommand;
 import dev.bourse.cli.cluster.RunsGroups;
 import dev.bourse.cli.configure.ConfigCommand;
+import dev.bourse.cli.develop.Develop;
 import dev.bourse.cli.report.ReportCommand;
 import dev.bourse.cli.restore.RestoreCommand;
 import dev.bourse.cli.start.RunCommand;
@@ -70,6 +71,7 @@ public final class Bourse implements Runnable {
                             ReplayTool.class,
                             ExportTool.class,
                             RestoreCommand.class)),
+            new Section("Develop Bourse, in its source tree", Develop.COMMANDS),
             new Section("Get help", List.of(HelpCommand.class, CompletionCommand.class)));
 
     /** The section of a command's help that lists its settings. */

@@ -12,26 +12,33 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Starts the jar with an old JVM, with invalid options and with valid ones. */
+/** Starts the fat jars, with invalid options and with valid ones. */
 class FatJarIT {
-    @Test
-    void anOldJvmIsRejected() throws Exception {
-        Path old = Path.of("/usr/lib/jvm/java-17-openjdk-amd64/bin/java");
-        Assumptions.assumeTrue(Files.isExecutable(old), "there is no JDK 17 on this machine");
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "data",
+                "state",
+                "classification",
+                "web",
+                "exchange/node",
+                "gateway",
+                "fix",
+                "marketdata",
+                "reporting",
+                "history"
+            })
+    void theJarOfEachGroupRunsAlone(String group) throws Exception {
+        Command.Result result = Command.run(Map.of(), Command.jar(group, List.of("--help")));
 
-        Command.Result result = Command.run(
-                Map.of(), old.toString(), "-jar", Command.fatJar("standalone").toString());
-
-        assertThat(result.code()).isEqualTo(1);
-        assertThat(result.out()).isEmpty();
-        assertThat(result.err())
-                .containsExactly(
-                        "bourse: needs Java 25, this is Java 17 at /usr/lib/jvm/java-17-openjdk-amd64, set JAVA_HOME"
-                                + " to a JDK 25 or start it through ./bourse");
+        assertThat(result.err()).isEmpty();
+        assertThat(result.code()).isZero();
+        assertThat(result.out()).anyMatch(line -> line.contains("--management.port"));
     }
 
     @Test

@@ -168,8 +168,10 @@ final class ArchitectureRules {
     }
 
     ArchRule onlyChildProcessStartsProcesses() {
+        // The commands for developers run before the platform is built.
         return noClasses()
-                .that()
+                .that(not(resideInAPackage(root + ".cli.develop")))
+                .and()
                 .doNotHaveFullyQualifiedName(root + ".platform.process.ChildProcess")
                 .and()
                 // The installer runs before the platform is built.
@@ -227,7 +229,7 @@ final class ArchitectureRules {
         String[] all = GROUPS.stream().map(group -> root + "." + group + "..").toArray(String[]::new);
         return noClasses()
                 .that()
-                .resideInAnyPackage(root + ".market..", root + ".platform..", root + ".launcher..")
+                .resideInAnyPackage(root + ".market..", root + ".platform..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(all)
@@ -242,7 +244,7 @@ final class ArchitectureRules {
     }
 
     /**
-     * A group depends on {@code platform}, {@code launcher}, {@code database}, {@code tables} and, for some groups, the
+     * A group depends on {@code platform}, {@code market}, {@code database}, {@code tables} and, for some groups, the
      * client of the exchange. Only {@code standalone}, {@code bench} and {@code chaos} may depend on several groups.
      */
     ArchRule groupDependsOnSharedOnly(String group) {
@@ -250,7 +252,6 @@ final class ArchitectureRules {
                 root + "." + group + "..",
                 root + ".market..",
                 root + ".platform..",
-                root + ".launcher..",
                 root + ".database..",
                 root + ".tables.."));
         if (group.equals("gateway")) {

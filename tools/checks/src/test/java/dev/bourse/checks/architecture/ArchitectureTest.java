@@ -34,7 +34,7 @@ class ArchitectureTest {
     @Test
     void theRulesCoverAllModulesAndManyCorePackages() {
         assertThat(packages().stream().map(name -> name.split("\\.")[0]))
-                .contains("launcher", "platform", "market", "data", "state", "exchange", "bench");
+                .contains("platform", "market", "data", "state", "exchange", "bench");
         assertThat(packages().stream().filter(name -> !Packages.isWiring(name)))
                 .contains(
                         "platform.flow",

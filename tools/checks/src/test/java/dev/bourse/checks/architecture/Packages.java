@@ -14,9 +14,6 @@ final class Packages {
             "bench..",
             "chaos..",
             "cli..",
-            "launcher",
-            "style",
-            "jars",
             "standalone..",
             "exchange",
             "exchange.access",
@@ -122,6 +119,9 @@ final class Packages {
 
     /** Types that may block, because they do so on a thread of their own. */
     static final String[] MAY_BLOCK = {
+        // The main thread of the commands for developers, while Maven runs.
+        "dev.bourse.cli.develop.Workspace",
+        "dev.bourse.cli.develop.TestCommand",
         // The main thread and the shutdown hook.
         "dev.bourse.platform.launch.Application",
         // The cluster's event loop at the start of a group, while another thread creates the group's own Vert.x.

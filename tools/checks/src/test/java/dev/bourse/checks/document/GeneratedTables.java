@@ -23,7 +23,7 @@ record GeneratedTables(String document, String marker) {
             return;
         }
         assertThat(text.substring(written.length()))
-                .as(document + " is out of date, run with -Dbourse.write.docs=true to generate its tables")
+                .as(document + " is out of date, './bourse test tools/checks -Dbourse.write.docs=true' writes it")
                 .isEqualTo(expected);
     }
 }
