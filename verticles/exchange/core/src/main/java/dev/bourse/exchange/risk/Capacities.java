@@ -15,7 +15,7 @@ public final class Capacities {
     /** Maximum value of {@link #holdings}. */
     public static final int MAX_HOLDINGS = 1 << 26;
 
-    // Memory of each item in the worst case, including its share of partly filled tables. FullExchangeTest verifies it.
+    // Memory of each item in the worst case, including its share of partly filled tables. FullExchangeIT verifies it.
     private static final long ORDER_BYTES = 700;
     private static final long ACCOUNT_BYTES = 400;
     private static final long HOLDING_BYTES = 150;

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The configuration in a real Redis server, which is killed and started again. */
 @Timeout(120)
 @ExtendWith(VertxExtension.class)
-class ConfigurationTest {
+class ConfigurationStoreIT {
     private static final String RATE = "participants.rate";
 
     private final List<ProcessConfiguration> processes = new ArrayList<>();
@@ -218,7 +218,7 @@ class ConfigurationTest {
     }
 
     private void follow(ProcessConfiguration process, Settings settings) {
-        settings.follow(ConfigurationTest::rate, rates::add);
+        settings.follow(ConfigurationStoreIT::rate, rates::add);
         process.follow(settings.live(), "test-1", read -> {
             rate(read);
             read.integer("participants.stocks", 100, 1, 1_000);

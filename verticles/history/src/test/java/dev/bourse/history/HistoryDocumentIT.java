@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The examples of {@code docs/guides/history.md}, over one row of each table. */
-class HistoryDocumentTest {
+class HistoryDocumentIT {
     private static final QueryLimits LIMITS = new QueryLimits(Duration.ofMinutes(5), 256, 1, 1_000);
 
     @TempDir

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server that dies is started again without a person. */
-class RestartsTest {
+class RestartsIT {
     @TempDir
     Path folder;
 

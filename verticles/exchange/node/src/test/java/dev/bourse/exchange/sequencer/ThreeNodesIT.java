@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A cluster of three nodes, each in its own process. */
-class ThreeNodesTest {
-    private static final Logger LOG = LoggerFactory.getLogger(ThreeNodesTest.class);
+class ThreeNodesIT {
+    private static final Logger LOG = LoggerFactory.getLogger(ThreeNodesIT.class);
     private static final int NODES = 3;
     private static final int KILLS = 2;
     private static final int ORDERS_A_KILL = 4_000;

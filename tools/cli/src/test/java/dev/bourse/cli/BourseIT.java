@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /** The program as a whole: its help, its completion, and what it says about a wrong command line. */
-class BourseTest {
+class BourseIT {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 

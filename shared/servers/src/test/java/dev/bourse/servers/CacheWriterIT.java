@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Copies the values of partitions to a real Redis. */
-class CacheWriterTest {
+class CacheWriterIT {
     private final TestNode node = TestNode.alone();
     private EmbeddedRedis redis;
     private RedisLink reader;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A file that cannot be written for a while only lacks the lines of that time, which are counted")
-final class RotatingFileTest {
+final class RotatingFileIT {
     private static final Path FULL_DEVICE = Path.of("/dev/full");
 
     @TempDir

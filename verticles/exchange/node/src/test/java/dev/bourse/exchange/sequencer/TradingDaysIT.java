@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Three nodes, each in its own process, trade by the calendar of New York on an accelerated clock. */
-class TradingDaysTest {
-    private static final Logger LOG = LoggerFactory.getLogger(TradingDaysTest.class);
+class TradingDaysIT {
+    private static final Logger LOG = LoggerFactory.getLogger(TradingDaysIT.class);
     private static final int NODES = 3;
     private static final Instant BEGIN = Instant.parse("2026-12-23T10:00:00Z");
 

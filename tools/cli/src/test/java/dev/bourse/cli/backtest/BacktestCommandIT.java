@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class BacktestCommandTest {
+class BacktestCommandIT {
     private static final String SCRIPTS = "src/test/resources/backtest/";
     private static final String TERMS =
             "--latency 250ms --fee-bps 2.5 --fee-per-unit 0.003 --slippage-bps 1.5 --interval 1d";

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** On a real Redis, payloads of engines are stored whole or not at all. */
 @ExtendWith(VertxExtension.class)
-class EngineRegistryTest {
+class EngineRegistryIT {
     private static final int CHUNKS = 5;
 
     @TempDir

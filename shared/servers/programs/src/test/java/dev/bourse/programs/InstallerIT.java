@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The installer on a machine that is a folder, with scripts in place of apt and conda. */
-class InstallerTest {
+class InstallerIT {
     private final List<String> notes = new CopyOnWriteArrayList<>();
     private Path machine;
     private Path cache;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node restarts after its process was killed. */
-class KilledNodeTest {
+class KilledNodeIT {
     private static final int PAGE = 4_096;
 
     @TempDir

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The start waits for the database, and what was committed is there after a crash. */
 @Timeout(180)
 @ExtendWith(VertxExtension.class)
-class DatabaseTest {
+class DatabaseIT {
     private Vertx vertx;
 
     private static EmbeddedPostgres server;

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Engines in Python give exact results, whatever happens to their process. */
-class PythonModelTest {
+class PythonModelIT {
     private static final PythonOptions OPTIONS = new PythonOptions(true, "python3", Duration.ofMinutes(1));
     private static final TextRows ONE_STATE = TextRows.of("ACME 1.50");
 

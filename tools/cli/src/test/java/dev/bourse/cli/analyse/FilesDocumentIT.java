@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples of {@code docs/guides/files.md}, over results in all formats. */
-final class FilesDocumentTest {
+final class FilesDocumentIT {
     @TempDir
     static Path folder;
 

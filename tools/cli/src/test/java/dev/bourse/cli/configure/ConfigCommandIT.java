@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./bourse config} with a real Redis server, while no other process runs. */
 @Timeout(120)
-class ConfigCommandTest {
+class ConfigCommandIT {
     @TempDir
     Path folder;
 

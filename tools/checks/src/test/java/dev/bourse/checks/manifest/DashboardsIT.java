@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** Each panel of the Grafana dashboards has a title, a unit and queries for existing metrics. */
-class DashboardsTest {
+class DashboardsIT {
     private static final Pattern METRIC = Pattern.compile("\\b(bourse|jvm|process|system)_[a-z_]+\\b");
     private static final Pattern HOP = Pattern.compile("hop=~?\"([^\"]+)\"");
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Customers fill an exchange up to its capacity. The process has the smallest heap for these capacities. */
-class FullExchangeTest {
+class FullExchangeIT {
     /** Distance between the prices of two orders. It is so large that each order could need its own memory page. */
     private static final int FAR = 64;
 

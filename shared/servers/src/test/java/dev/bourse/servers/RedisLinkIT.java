@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The connection returns after a crash of Redis, with its subscriptions. */
 @Timeout(180)
 @ExtendWith(VertxExtension.class)
-class RedisLinkTest {
+class RedisLinkIT {
     private Vertx vertx;
 
     @TempDir

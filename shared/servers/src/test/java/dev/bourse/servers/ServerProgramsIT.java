@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The servers are programs of the machine, which can change between two starts. */
-class ServerProgramsTest {
+class ServerProgramsIT {
     @Test
     void aDatabaseOfAnotherVersionIsRefusedWithTheWayOut(@TempDir Path folder) throws IOException {
         EmbeddedPostgres.at(folder, FreePorts.tcp()).start().close();

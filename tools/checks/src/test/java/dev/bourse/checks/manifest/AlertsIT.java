@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 /** Alerts use registered metrics and fire when they should. */
-class AlertsTest {
+class AlertsIT {
     private static final Pattern METRIC = Pattern.compile("\\bbourse_[a-z_]+\\b");
 
     @Test
