@@ -44,6 +44,7 @@ class DemoIT {
                 last = demo(gateway, Map.of());
             }
             assertThat(last.status()).isEqualTo(429);
+            assertThat(last.headers()).containsEntry("ratelimit-remaining", "0").doesNotContainKey("ratelimit-limit");
         }
     }
 

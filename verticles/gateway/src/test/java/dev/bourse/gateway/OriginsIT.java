@@ -51,7 +51,12 @@ class OriginsIT {
                 .doesNotContainKey("access-control-allow-credentials");
         Answer refusal = gateway.call("GET", "/v1/orders", Map.of("Origin", PAGE), "");
         assertThat(refusal.status()).isEqualTo(401);
-        assertThat(refusal.headers()).containsEntry(ALLOW, PAGE);
+        assertThat(refusal.headers())
+                .containsEntry(ALLOW, PAGE)
+                .containsKeys("x-request-id", "ratelimit-remaining")
+                .containsEntry(
+                        "access-control-expose-headers",
+                        "Retry-After, X-Request-Id, RateLimit-Limit, RateLimit-Remaining, RateLimit-Reset");
     }
 
     @Test
@@ -62,7 +67,7 @@ class OriginsIT {
         assertThat(answer.headers())
                 .containsEntry(ALLOW, PAGE)
                 .containsEntry("access-control-allow-methods", "GET, POST, PUT, DELETE")
-                .containsEntry("access-control-allow-headers", "Authorization, Content-Type")
+                .containsEntry("access-control-allow-headers", "Authorization, Content-Type, X-Request-Id")
                 .containsEntry("access-control-max-age", "600")
                 .doesNotContainKey("access-control-allow-credentials");
     }

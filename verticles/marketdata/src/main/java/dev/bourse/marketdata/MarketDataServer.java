@@ -108,7 +108,8 @@ final class MarketDataServer {
     }
 
     private void admit(RoutingContext context) {
-        rateLimits.admit(options.proxies().client(context.request()), clock.nanos());
+        rateLimits.admit(
+                options.proxies().client(context.request()), clock.nanos(), quota -> quota.report(context.response()));
         context.next();
     }
 
@@ -116,6 +117,7 @@ final class MarketDataServer {
     private void chargeForSize(RoutingContext context) {
         Address client = options.proxies().client(context.request());
         rateLimits.charge(client, MarketDataApi.extraRequests(context), clock.nanos());
+        rateLimits.quota(client, clock.nanos()).report(context.response());
         context.next();
     }
 

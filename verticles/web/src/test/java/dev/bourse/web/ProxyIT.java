@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Origin;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
@@ -57,7 +58,7 @@ class ProxyIT {
     private static final WebGroup WEB = new WebGroup(upstream -> Optional.of(Origin.parse("http://127.0.0.1:1")));
     private static final WebGroup ALONE = new WebGroup();
 
-    private record Answer(int status, JsonObject body) {}
+    private record Answer(int status, JsonObject body, MultiMap headers) {}
 
     @BeforeAll
     static void start(Vertx started) throws Exception {
@@ -129,6 +130,17 @@ class ProxyIT {
                 .containsEntry("authorization", "Bearer token")
                 .containsEntry("x-forwarded-for", "203.0.113.7")
                 .doesNotContainKeys("origin", "x-real-ip", "forwarded");
+    }
+
+    @Test
+    @DisplayName("A call has one id in the proxy and in the group, and the client gets the group's rate limit")
+    void requestId() throws Exception {
+        Answer answer = call(WEB, HttpMethod.GET, "/v1/orders", Map.of(), "");
+        assertThat(answer.headers().getAll("X-Request-Id"))
+                .containsExactly(answer.body().getJsonObject("headers").getString("x-request-id"));
+        assertThat(answer.headers().getAll("RateLimit-Remaining")).containsExactly("7");
+        Answer down = call(WEB, HttpMethod.GET, "/v1/reports/tax", Map.of("X-Request-Id", "mine"), "");
+        assertThat(down.headers().getAll("X-Request-Id")).containsExactly("mine");
     }
 
     @Test
@@ -281,6 +293,8 @@ class ProxyIT {
         request.body()
                 .onSuccess(body -> request.response()
                         .setStatusCode(request.method().equals(HttpMethod.POST) ? 201 : 200)
+                        .putHeader("X-Request-Id", request.getHeader("X-Request-Id"))
+                        .putHeader("RateLimit-Remaining", "7")
                         .end(new JsonObject()
                                 .put("group", name)
                                 .put("uri", request.uri())
@@ -302,8 +316,8 @@ class ProxyIT {
         Promise<Answer> answered = Promise.promise();
         vertx.runOnContext(now -> http.request(options)
                 .compose(request -> request.send(body))
-                .compose(response ->
-                        response.body().map(answer -> new Answer(response.statusCode(), answer.toJsonObject())))
+                .compose(response -> response.body()
+                        .map(answer -> new Answer(response.statusCode(), answer.toJsonObject(), response.headers())))
                 .onComplete(answered::complete, answered::fail));
         return answered.future().await();
     }

@@ -1,5 +1,6 @@
 package dev.bourse.platform.http;
 
+import dev.bourse.platform.http.limit.Quota;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.http.HttpHeaders;
@@ -17,7 +18,8 @@ import java.util.function.Supplier;
  */
 public final class AllowedOrigins {
     private static final String METHODS = "GET, POST, PUT, DELETE";
-    private static final String HEADERS = "Authorization, Content-Type";
+    private static final String HEADERS = "Authorization, Content-Type, X-Request-Id";
+    private static final String EXPOSED = "Retry-After, X-Request-Id, " + Quota.HEADERS;
     /** Seconds for which a browser may cache the answer to a preflight request. */
     private static final String MAX_AGE = "600";
 
@@ -43,7 +45,7 @@ public final class AllowedOrigins {
             return false;
         }
         response.putHeader(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, origin)
-                .putHeader(HttpHeaders.ACCESS_CONTROL_EXPOSE_HEADERS, "Retry-After");
+                .putHeader(HttpHeaders.ACCESS_CONTROL_EXPOSE_HEADERS, EXPOSED);
         return true;
     }
 

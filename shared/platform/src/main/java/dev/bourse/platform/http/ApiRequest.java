@@ -1,9 +1,11 @@
 package dev.bourse.platform.http;
 
+import dev.bourse.platform.http.limit.Quota;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,18 +14,26 @@ import org.jspecify.annotations.Nullable;
  * @param parameters path and query parameters by name
  * @param body fields of the body, null if there is none
  * @param authorization the header {@code Authorization}, null if it is absent
+ * @param quota takes the state of a rate limit for the headers of the response
  */
 public record ApiRequest(
         Map<String, @Nullable Object> parameters,
         @Nullable Map<String, @Nullable Object> body,
-        @Nullable String authorization) {
+        @Nullable String authorization,
+        Consumer<Quota> quota) {
+
+    /** Parameters alone, such as the fields of a WebSocket message. */
+    public ApiRequest(Map<String, @Nullable Object> parameters) {
+        this(parameters, null, null, left -> {});
+    }
 
     /** Reads a request. Fails if a parameter is given twice or the body is not JSON. */
     static ApiRequest of(RoutingContext context) {
         return new ApiRequest(
                 Requests.parameters(context),
                 Requests.body(context),
-                context.request().getHeader(HttpHeaders.AUTHORIZATION));
+                context.request().getHeader(HttpHeaders.AUTHORIZATION),
+                left -> left.report(context.response()));
     }
 
     /** A parameter, empty if it was not given. */

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts an HTTP server. Every response has the header {@code Date}. A request without a route gets {@code 404
+ * Starts an HTTP server. Every response has the {@link CommonHeaders}. A request without a route gets {@code 404
  * unknown-path}, and a failed request gets its problem details.
  */
 public final class HttpListener {
@@ -98,7 +98,7 @@ public final class HttpListener {
             PingLimit.addTo(opened);
             connections.handle(opened);
         });
-        return new DateHeader(clock)
+        return new CommonHeaders(clock)
                 .serve(server, router)
                 .listen()
                 .recover(failure -> Future.failedFuture(

@@ -1,14 +1,17 @@
 package dev.bourse.platform.http;
 
+import dev.bourse.platform.http.limit.Quota;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,18 +40,21 @@ public final class Responses {
 
     /** Sends the problem details of a failed request. This is the failure handler of every router. */
     public static void fail(RoutingContext context) {
-        fail(context, problem(context.failure(), context.statusCode()));
+        fail(context, problem(context.failure(), context.statusCode(), () -> describe(context)));
     }
 
     /** Sends the problem details of a failure. */
     public static void fail(RoutingContext context, Throwable failure) {
-        Problem problem = problem(failure, 0);
+        Problem problem = problem(failure, 0, () -> describe(context));
         HttpServerResponse response = context.response();
         if (response.ended() || response.closed()) {
             return;
         }
         if (problem.retryAfterSeconds() > 0) {
             response.putHeader(HttpHeaders.RETRY_AFTER, String.valueOf(problem.retryAfterSeconds()));
+        }
+        if (problem.code().status() == 429) {
+            Quota.reportRefusal(response, problem.retryAfterSeconds());
         }
         if (problem.code().status() == 401) {
             response.putHeader("WWW-Authenticate", "Bearer realm=\"bourse\"");
@@ -86,6 +92,17 @@ public final class Responses {
      * @param status the status that Vert.x has set, 0 if there is none
      */
     public static Problem problem(@Nullable Throwable failure, int status) {
+        return problem(failure, status, () -> "request");
+    }
+
+    /** The query is left out, because it can have personal data. */
+    private static String describe(RoutingContext context) {
+        HttpServerRequest request = context.request();
+        return "request %s (%s %s)"
+                .formatted(request.getHeader(CommonHeaders.REQUEST_ID), request.method(), request.path());
+    }
+
+    private static Problem problem(@Nullable Throwable failure, int status, Supplier<String> request) {
         if (failure instanceof Problem problem) {
             return problem;
         }
@@ -98,7 +115,7 @@ public final class Responses {
                         default -> ErrorCode.MALFORMED_REQUEST;
                     });
         }
-        LOG.error("request failed unexpectedly", failure);
+        LOG.error("{} failed unexpectedly", request.get(), failure);
         return Problem.of(ErrorCode.INTERNAL);
     }
 

@@ -5,6 +5,7 @@ import dev.bourse.data.vendor.VendorRecordHandler;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.http.CommonHeaders;
 import dev.bourse.platform.http.HttpListener;
 import dev.bourse.platform.http.Tokens;
 import io.vertx.core.Future;
@@ -60,9 +61,10 @@ public final class HttpFeed extends LiveFeed {
         HttpConnectionLimits activeLimits = new HttpConnectionLimits(feedContext.node(), maxConnections, requestMillis);
         server = listening;
         limits = activeLimits;
-        return listening
-                .connectionHandler(activeLimits::connected)
-                .requestHandler(request -> requested(request, records, activeLimits))
+        return new CommonHeaders(feedContext.node().clock())
+                .serve(
+                        listening.connectionHandler(activeLimits::connected),
+                        request -> requested(request, records, activeLimits))
                 .listen()
                 .<Void>mapEmpty()
                 .recover(cause -> Future.failedFuture(

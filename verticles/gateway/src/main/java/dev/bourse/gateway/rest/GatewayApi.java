@@ -127,7 +127,11 @@ public final class GatewayApi {
         }
         context.put(ADDRESS, address);
         boolean admitted = origins.admits(context.request());
-        rateLimiter.admit(address);
+        try {
+            rateLimiter.admit(address);
+        } finally {
+            rateLimiter.report(address, context.response());
+        }
         if (!admitted) {
             throw AllowedOrigins.refusal();
         }
@@ -157,7 +161,11 @@ public final class GatewayApi {
                 body == null ? new byte[0] : body.getBytes(),
                 Objects.requireNonNull(context.<Address>get(ADDRESS)),
                 clock.millis());
-        rateLimiter.admit(principal);
+        try {
+            rateLimiter.admit(principal);
+        } finally {
+            rateLimiter.report(principal, context.response());
+        }
         context.put(PRINCIPAL, principal);
         context.next();
     }
@@ -176,6 +184,10 @@ public final class GatewayApi {
                 body = cookie.get().refreshBody();
             }
             reply = calls.answer(call, new Request(principal, address, parameters, body));
+            if (call == Call.ORDER_BATCH) {
+                // Each of its commands has counted as a call.
+                rateLimiter.report(principal, context.response());
+            }
             if (cookie.isPresent()) {
                 reply = reply.map(answer -> cookie.get().store(answer, authentication));
             }

@@ -6,6 +6,7 @@ import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
+import io.vertx.core.http.HttpServerResponse;
 
 /**
  * Limits the rate of calls per address and per caller. A caller is an API key, or a user with all sessions. Runs on the
@@ -57,10 +58,25 @@ public final class RateLimiter {
     /** Counts a call of a caller, and rejects it if there are too many. */
     public void admit(Principal principal) {
         if (!principal.user().isEmpty()) {
-            String credential = principal.credential();
-            String caller = credential.startsWith("key:") ? credential : "user:" + principal.user();
-            admit(byCaller, caller, limitedCaller);
+            admit(byCaller, caller(principal), limitedCaller);
         }
+    }
+
+    /** Tells a client what is left of the limit of its address. */
+    void report(Address address, HttpServerResponse response) {
+        byAddress.quota(address.counted(), clock.nanos()).report(response);
+    }
+
+    /** Tells a client what is left of the limit of its user or key, if that is less. */
+    void report(Principal principal, HttpServerResponse response) {
+        if (!principal.user().isEmpty()) {
+            byCaller.quota(caller(principal), clock.nanos()).report(response);
+        }
+    }
+
+    private static String caller(Principal principal) {
+        String credential = principal.credential();
+        return credential.startsWith("key:") ? credential : "user:" + principal.user();
     }
 
     private <K> void admit(TokenBuckets<K> buckets, K key, Counter limited) {

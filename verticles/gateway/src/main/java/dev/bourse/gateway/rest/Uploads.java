@@ -58,7 +58,10 @@ final class Uploads {
     }
 
     private void admit(RoutingContext context) {
-        rates.admit(authorize(Call.SEND_DOCUMENT, context).user(), clock.nanos());
+        rates.admit(
+                authorize(Call.SEND_DOCUMENT, context).user(),
+                clock.nanos(),
+                quota -> quota.report(context.response()));
         if (active >= MAX_AT_A_TIME) {
             throw Problem.of(ErrorCode.OVERLOADED, "Too many documents arrive at the moment. Retry the request")
                     .retryAfter(1);

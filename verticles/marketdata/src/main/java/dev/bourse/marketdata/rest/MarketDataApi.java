@@ -48,7 +48,7 @@ public final class MarketDataApi {
 
     /** The number of further requests that a request for a book counts as, because of its size. */
     public static int extraRequests(RoutingContext context) {
-        return new Query(new ApiRequest(Requests.parameters(context), null, null)).extraRequests();
+        return new Query(new ApiRequest(Requests.parameters(context))).extraRequests();
     }
 
     private Operations.Handler answering(Function<Query, Future<JsonObject>> answers) {

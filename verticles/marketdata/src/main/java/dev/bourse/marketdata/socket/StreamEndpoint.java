@@ -94,7 +94,7 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
 
     @Override
     public Future<Reply> answer(Client client, String type, Map<String, @Nullable Object> fields) {
-        ApiRequest message = new ApiRequest(fields, null, null);
+        ApiRequest message = new ApiRequest(fields);
         JsonObject body = new JsonObject();
         switch (type) {
             case "login" -> body.put("depth", logIn(client, message.required("token")));

@@ -20,7 +20,6 @@ class QueryTest {
         parameters.put("limit", limit);
         parameters.put("depth", depth);
 
-        assertThat(new Query(new ApiRequest(parameters, null, null)).extraRequests())
-                .isEqualTo(cost);
+        assertThat(new Query(new ApiRequest(parameters)).extraRequests()).isEqualTo(cost);
     }
 }

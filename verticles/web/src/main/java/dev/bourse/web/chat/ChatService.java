@@ -195,7 +195,7 @@ public final class ChatService {
             return followSessions()
                     .compose(known -> {
                         AccessToken caller = BearerTokens.require(sessions, request.authorization(), clock.millis());
-                        rates.admit(caller.user(), clock.nanos());
+                        rates.admit(caller.user(), clock.nanos(), request.quota());
                         return answer.apply(caller, request);
                     })
                     .onComplete(answered -> calls--)

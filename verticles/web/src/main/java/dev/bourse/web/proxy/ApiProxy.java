@@ -1,5 +1,6 @@
 package dev.bourse.web.proxy;
 
+import dev.bourse.platform.http.CommonHeaders;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.TrustedProxies;
@@ -117,6 +118,8 @@ public final class ApiProxy {
         @Override
         public Future<Void> handleProxyResponse(ProxyContext context) {
             ProxyResponse response = context.response();
+            // The response to the client has the id already.
+            response.headers().remove(CommonHeaders.REQUEST_ID);
             if (response.proxiedResponse() == null) {
                 Problem problem =
                         Problem.of(ErrorCode.UNAVAILABLE, "The group " + upstream.group() + " does not answer");

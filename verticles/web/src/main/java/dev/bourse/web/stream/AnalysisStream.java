@@ -119,7 +119,7 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
 
     @Override
     public Future<Reply> answer(Client client, String type, Map<String, @Nullable Object> fields) {
-        ApiRequest message = new ApiRequest(fields, null, null);
+        ApiRequest message = new ApiRequest(fields);
         Subscriber.Channel channel =
                 Subscriber.Channel.valueOf(message.required("channel").toUpperCase(Locale.ROOT));
         SymbolPattern pattern = new SymbolPattern(message.required("symbol"));

@@ -36,4 +36,9 @@ public final class TokenBucket {
         }
         return (long) Math.ceil((1 - tokens) / perSecond * NANOS);
     }
+
+    /** The state after the last {@link #take} or {@link #charge}. */
+    Quota quota() {
+        return new Quota((long) burst, (long) Math.max(0, tokens), (long) Math.ceil((burst - tokens) / perSecond));
+    }
 }

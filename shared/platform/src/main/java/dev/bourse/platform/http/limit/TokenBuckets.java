@@ -4,6 +4,7 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * A token bucket for each key. The table is bounded: it evicts the least recently used key. An evicted key starts with
@@ -60,6 +61,20 @@ public final class TokenBuckets<K> {
         if (wait > 0) {
             throw refusal(wait);
         }
+    }
+
+    /** As {@link #admit(Object, long)}, and shows what is left of the key's limit, also if the request is rejected. */
+    public void admit(K key, long nowNanos, Consumer<Quota> left) {
+        try {
+            admit(key, nowNanos);
+        } finally {
+            left.accept(quota(key, nowNanos));
+        }
+    }
+
+    /** What the last request of the key has left. */
+    public Quota quota(K key, long nowNanos) {
+        return bucket(key, nowNanos).quota();
     }
 
     /** Takes more tokens of the key, see {@link TokenBucket#charge}. */
