@@ -18,7 +18,7 @@ URL = os.environ.get("BOURSE_URL", "http://localhost:8080")
 SYMBOL = "AERO01"
 
 
-class BourseIT(unittest.TestCase):
+class BourseTest(unittest.TestCase):
     public = Bourse(URL)
     trader = Bourse.demo(URL)
 
