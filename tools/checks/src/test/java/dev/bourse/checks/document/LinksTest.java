@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A reader who follows a link, or a path in a comment or a message, arrives somewhere. */
 class LinksTest {
     private static final Pattern FENCED_CODE = Pattern.compile("(?ms)^```.*?^```");
-    private static final Pattern RELATIVE_LINK = Pattern.compile("]\\(([^)#:\\s]*)#?([^):\\s]*)\\)");
+    private static final Pattern RELATIVE_LINK =
+            Pattern.compile("(?m)(?:]\\(|^\\[[^]]+]: )([^)#:\\s]*)#?([^):\\s]*)(?:\\)|$)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)");
     private static final Pattern PAGE = Pattern.compile("\\bdocs/[\\w/-]+\\.md\\b");
 
@@ -40,13 +41,14 @@ class LinksTest {
             # Dead man's switch
             [a](#dead-mans-switch) [b](a.md#dead-mans-switch) [c](https://example.org/#x) [d](.)
             [e](b.md) [f](a.md#comment)
+            [h]: d.md
             ```
             # comment
             [g](c.md)
             ```
             """);
 
-        assertThat(deadLinks(page)).containsExactly("b.md", "a.md#comment");
+        assertThat(deadLinks(page)).containsExactly("b.md", "a.md#comment", "d.md");
     }
 
     @Test
