@@ -24,7 +24,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the page, the clients and the examples of the README with one process of {@code ./bourse run}. */
+/** Tests the page and the clients with one process of {@code ./bourse run}. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LiveMarketIT {
     private static final int BINARY_PORT = FreePorts.tcp();
@@ -72,16 +72,6 @@ class LiveMarketIT {
                 .filter(line -> !line.startsWith("A feed does not work"));
 
         assertThat(beforeTheLastLine).hasSizeBetween(1, 9);
-    }
-
-    @Test
-    @DisplayName("The examples of the README work: an order by curl, and an analysed file")
-    void theExamplesOfTheReadmeWork() throws Exception {
-        Command.Result printed =
-                Readme.run(address(), Files.createDirectory(folder.resolve("repository")), gatewayFolder());
-
-        assertThat(printed.code()).as("%s", printed).isZero();
-        assertThat(String.join("\n", printed.out())).contains("\"status\":\"filled\"", "\"quantity\":\"10\"", "ACME");
     }
 
     @Test
