@@ -87,6 +87,7 @@ public final class TestVenue {
                 "gateway.attempts-per-minute",
                 "1000000"));
         settings.putAll(Map.of("fix.cancel-timeout", "10m", "fix.request-lifetime", "10m"));
+        settings.putAll(Map.of("gateway.binary", "true", "gateway.binary-port", "0"));
         gateway = new GatewayGroup(timeout -> node.connect(timeout, error -> {}));
         fix = new FixGroup(gateway);
         Telemetry telemetry = new PrometheusTelemetry();
@@ -126,6 +127,11 @@ public final class TestVenue {
     /** The port of the REST API. */
     public int gatewayPort() {
         return gateway.port();
+    }
+
+    /** The port of the binary gateway. */
+    int binaryPort() {
+        return gateway.binaryPort();
     }
 
     /** Starts what {@code ./bourse start fix} runs. The caller stops it. */
