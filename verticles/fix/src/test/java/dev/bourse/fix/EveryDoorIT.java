@@ -144,7 +144,7 @@ class EveryDoorIT {
     void noContractOffersAFieldThatTheOrderLacks() {
         List<String> fields = Stream.concat(OrderField.OF_CLIENTS.stream().map(OrderField::word), ADDRESS.stream())
                 .toList();
-        JsonObject schemas = VENUE.call("", "GET", "/v1/openapi.json", new JsonObject())
+        JsonObject schemas = VENUE.call("", "GET", "/openapi.json", new JsonObject())
                 .getJsonObject("components")
                 .getJsonObject("schemas");
 
@@ -250,7 +250,7 @@ class EveryDoorIT {
         try (BinaryClient client = new BinaryClient(socket)) {
             List<Long> unanswered = new ArrayList<>();
             unanswered.add(client.logOn(
-                    logon -> new ApiCredentials(trader.key(), trader.secret()).sign(logon, Clock.SYSTEM.millis())));
+                    logon -> new ApiCredentials(trader.key(), trader.secret()).sign(logon, Clock.SYSTEM.micros())));
             if (asBatch) {
                 client.batch(EXAMPLES.size());
             }

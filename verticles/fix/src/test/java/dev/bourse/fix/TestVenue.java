@@ -153,7 +153,7 @@ public final class TestVenue {
     void limitKeysTo(int rate) {
         GatewayParts parts = gateway.parts();
         parts.context()
-                .runOnContext(called -> parts.entrance().rates().change(new RateLimiter.Limits(1_000, rate, 100_000)));
+                .runOnContext(called -> parts.admission().rates().change(new RateLimiter.Limits(1_000, rate, 100_000)));
     }
 
     /** A further instrument of ACME with an empty book. */

@@ -11,7 +11,7 @@ import dev.bourse.gateway.inprocess.InProcessExchange;
 import dev.bourse.gateway.link.CommandLatency;
 import dev.bourse.gateway.link.SequencerLink;
 import dev.bourse.gateway.model.ReadModel;
-import dev.bourse.gateway.routing.RoutingOptions;
+import dev.bourse.gateway.users.FirstPassword;
 import dev.bourse.gateway.users.InternalUsers;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.cluster.Node;
@@ -19,7 +19,6 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.launch.DedicatedVertx;
 import dev.bourse.platform.launch.Group;
-import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
@@ -77,10 +76,8 @@ public final class GatewayGroup implements Group {
 
     @Override
     public void check(Settings settings) {
-        GatewayOptions options = GatewayOptions.from(settings, ownNode.isPresent());
-        FirstPassword.from(settings, options.identity().passwords().cost());
+        GatewayOptions.from(settings, ownNode.isPresent());
         ExchangeAddress.from(settings);
-        RoutingOptions.from(settings);
     }
 
     @Override
@@ -107,31 +104,22 @@ public final class GatewayGroup implements Group {
             Clock clock, Telemetry telemetry, Settings settings, Optional<Node> node, Optional<Path> partsFolder) {
         GatewayOptions configured = GatewayOptions.from(settings, ownNode.isPresent());
         GatewayOptions options = partsFolder.map(configured::forParts).orElse(configured);
-        FirstPassword first =
-                FirstPassword.from(settings, options.identity().passwords().cost());
+
         ExchangeAddress address = ExchangeAddress.from(settings);
-        Optional<RedisAddress> redis = RedisAddress.from(settings);
-        RoutingOptions routing = RoutingOptions.from(settings);
+
         Vertx vertx = DedicatedVertx.start(WORKERS);
         ownVertx = vertx;
         SecureRandom random = new SecureRandom();
         return Storage.open(vertx, options.storage(), random)
                 .onSuccess(opened -> storage = opened)
                 .map(opened -> new GatewayServer(
-                        options,
-                        opened,
-                        first,
-                        access(options, address, clock, telemetry),
-                        clock,
-                        telemetry,
-                        random,
-                        new GatewayServer.Processes(redis, node, routing, partsFolder.isEmpty())))
+                        options, opened, access(options, address, clock, telemetry), clock, telemetry, random, node))
                 .compose(created -> vertx.deployVerticle(created).onSuccess(deployed -> {
                     port = created.port();
                     demo = options.identity().registration().demo();
                     server = created;
                     settings.follow(NetworkOptions::rates, created::changeRates);
-                    if (partsFolder.isEmpty()) {
+                    if (options.servesApi()) {
                         endpoint = GatewayEndpoint.of(options, port);
                         announce(options);
                     }
@@ -278,7 +266,7 @@ public final class GatewayGroup implements Group {
         if (binaryPort() != 0) {
             LOG.info("listening for binary orders at {}", options.address().withPort(binaryPort()));
         }
-        Path password = options.storage().folder().resolve(FirstOperator.FILE);
+        Path password = options.storage().folder().resolve(FirstPassword.FILE);
         signIn = Optional.of(password.toAbsolutePath()).filter(Files::exists).map(file -> SIGN_IN + file);
         announcement = "The exchange accepts orders at " + address
                 + signIn.map(line -> System.lineSeparator() + line).orElse("");

@@ -3,9 +3,12 @@ package dev.bourse.gateway;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.gateway.routing.RoutingOptions;
+import dev.bourse.gateway.users.IdentityOptions;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.socket.SocketServer;
+import dev.bourse.platform.redis.RedisAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +24,9 @@ import java.util.Optional;
  * @param sockets {@code gateway.max-sockets}, {@code gateway.max-unread}, {@code gateway.read-timeout}
  * @param exchange {@code gateway.exchange}: the kind of exchange
  * @param model options of the commands and the model
+ * @param routing options of other venues and of parent orders
+ * @param redis has the shared configuration and the reports of all processes
+ * @param servesApi false if the gateway only lends its {@link GatewayParts} to another protocol
  */
 public record GatewayOptions(
         HostPort address,
@@ -30,7 +36,10 @@ public record GatewayOptions(
         NetworkOptions network,
         SocketServer.Limits sockets,
         ExchangeKind exchange,
-        ModelOptions model) {
+        ModelOptions model,
+        RoutingOptions routing,
+        Optional<RedisAddress> redis,
+        boolean servesApi) {
     private static final List<String> LOOPBACK = List.of("127.0.0.1", "localhost", "::1", "[::1]");
 
     /** The kind of exchange to which a gateway connects. */
@@ -71,7 +80,10 @@ public record GatewayOptions(
                 NetworkOptions.from(settings),
                 SocketServer.Limits.from(settings, "gateway"),
                 settings.choice("gateway.exchange", ExchangeKind.SEQUENCER),
-                model(settings, storage.folder()));
+                model(settings, storage.folder()),
+                RoutingOptions.from(settings),
+                RedisAddress.from(settings),
+                /* servesApi= */ true);
     }
 
     /** The options without the API: another folder, the same secret, and no history of events. */
@@ -95,7 +107,10 @@ public record GatewayOptions(
                 network,
                 sockets,
                 exchange,
-                new ModelOptions(withoutEvents, model.queue(), snapshots));
+                new ModelOptions(withoutEvents, model.queue(), snapshots),
+                routing,
+                redis,
+                /* servesApi= */ false);
     }
 
     private static ModelOptions model(Settings settings, Path folder) {

@@ -21,5 +21,5 @@ public record GatewayParts(
         FollowedOutputs.Source outputs,
         SnapshotOptions snapshots,
         AccountAccess accounts,
-        Entrance entrance,
+        ClientAdmission admission,
         Database database) {}

@@ -1,21 +1,20 @@
 package dev.bourse.gateway;
 
 import dev.bourse.exchange.follow.ModelSnapshots;
-import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.access.Call;
-import dev.bourse.gateway.accounts.RiskCalls;
-import dev.bourse.gateway.accounts.TransferCalls;
+import dev.bourse.gateway.accounts.AccountsFeature;
 import dev.bourse.gateway.binary.BinaryCalls;
 import dev.bourse.gateway.binary.BinaryServer;
 import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.call.Audit;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.console.ConfigurationCalls;
-import dev.bourse.gateway.console.SystemCalls;
-import dev.bourse.gateway.market.CalendarCalls;
-import dev.bourse.gateway.market.MarketCalls;
-import dev.bourse.gateway.market.MarketCopy;
+import dev.bourse.gateway.call.Feature;
+import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.console.ConsoleFeature;
+import dev.bourse.gateway.firms.FirmsFeature;
+import dev.bourse.gateway.market.MarketFeature;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;
@@ -23,16 +22,18 @@ import dev.bourse.gateway.rest.Authentication;
 import dev.bourse.gateway.rest.ConnectionGuard;
 import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.gateway.rest.RateLimiter;
-import dev.bourse.gateway.routing.RoutingOptions;
+import dev.bourse.gateway.routing.RoutingFeature;
 import dev.bourse.gateway.socket.Client;
 import dev.bourse.gateway.socket.Sockets;
-import dev.bourse.gateway.trading.EventCalls;
-import dev.bourse.gateway.trading.OrderCalls;
-import dev.bourse.gateway.trading.ReadCalls;
+import dev.bourse.gateway.storage.GatewayDatabase;
+import dev.bourse.gateway.trading.EventStreams;
+import dev.bourse.gateway.trading.TradingFeature;
 import dev.bourse.gateway.users.InternalUsers;
+import dev.bourse.gateway.users.UsersFeature;
+import dev.bourse.gateway.users.identity.RandomIds;
+import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.cluster.Node;
-import dev.bourse.platform.config.store.ConfigurationService;
 import dev.bourse.platform.http.AllowedOrigins;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.HttpListener;
@@ -40,7 +41,6 @@ import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.http.socket.SocketServer;
 import dev.bourse.platform.management.ProcessSurvey;
-import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.Telemetry;
@@ -48,16 +48,17 @@ import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and connects the components of the gateway on one context. Starts to listen after the users are loaded. */
@@ -67,15 +68,15 @@ public final class GatewayServer extends VerticleBase {
 
     private final GatewayOptions options;
     private final Storage storage;
-    private final FirstPassword firstPassword;
     private final ExchangeAccess access;
     private final Clock clock;
     private final Telemetry telemetry;
     private final SecureRandom random;
-    private final Processes processes;
+    private final Optional<Node> node;
     private @Nullable OutputQueue queue;
     private @Nullable ExchangeService exchangeService;
-    private @Nullable UserManagement identity;
+    private @Nullable GatewayDatabase database;
+    private @Nullable UsersFeature users;
 
     private volatile @Nullable GatewayParts parts;
     private volatile int port;
@@ -91,26 +92,22 @@ public final class GatewayServer extends VerticleBase {
     record ExchangeAccess(
             Exchange commands, Outputs outputs, ModelSnapshots snapshots, FollowedOutputs.Source readers) {}
 
-    /** The ways to all processes, to this one and to other venues, and whether this one serves the API. */
-    record Processes(Optional<RedisAddress> redis, Optional<Node> own, RoutingOptions routing, boolean servesApi) {}
-
+    /** @param node the member of the cluster in this process */
     GatewayServer(
             GatewayOptions options,
             Storage storage,
-            FirstPassword firstPassword,
             ExchangeAccess access,
             Clock clock,
             Telemetry telemetry,
             SecureRandom random,
-            Processes processes) {
+            Optional<Node> node) {
         this.options = options;
         this.storage = storage;
-        this.firstPassword = firstPassword;
         this.access = access;
         this.clock = clock;
         this.telemetry = telemetry;
         this.random = random;
-        this.processes = processes;
+        this.node = node;
     }
 
     GatewayParts parts() {
@@ -127,14 +124,14 @@ public final class GatewayServer extends VerticleBase {
 
     /** Changes the limits of calls. Thread-safe. */
     void changeRates(RateLimiter.Limits limits) {
-        context.runOnContext(called -> parts().entrance().rates().change(limits));
+        context.runOnContext(called -> parts().admission().rates().change(limits));
     }
 
     /** The credentials of a program in this process. Thread-safe. */
     Future<InternalUsers.Credentials> credentials(String program, Role role) {
         Promise<InternalUsers.Credentials> promise = Promise.promise();
         context.runOnContext(called ->
-                Objects.requireNonNull(identity).credentials(program, role).onComplete(promise));
+                Objects.requireNonNull(users).credentials(program, role).onComplete(promise));
         return promise.future();
     }
 
@@ -142,51 +139,100 @@ public final class GatewayServer extends VerticleBase {
     Future<SessionSource.SignedStatement> ended(long after) {
         Promise<SessionSource.SignedStatement> promise = Promise.promise();
         context.runOnContext(
-                called -> promise.complete(Objects.requireNonNull(identity).ended(after)));
+                called -> promise.complete(Objects.requireNonNull(users).ended(after)));
         return promise.future();
     }
 
     @Override
     public Future<?> start() {
-        ExchangeService service = new ExchangeService(
+        ExchangeService exchange = new ExchangeService(
                 context, vertx, access.commands(), options.model().limits(), telemetry);
-        UserManagement management = new UserManagement(
-                vertx, options.identity(), storage, options.storage().auditRetention(), clock, telemetry, random);
-        identity = management;
-        Entrance entrance =
-                Entrance.of(vertx, options, management.signatures(), management.audit(service), clock, telemetry);
-        AccountAccess accounts = new AccountAccess(management.users(), service);
-        SnapshotOptions files = options.model().snapshots();
+        GatewayDatabase stores = new GatewayDatabase(
+                storage.database(),
+                storage.secret(),
+                RandomIds.next(random),
+                options.identity().signatures().maxNonces(),
+                options.storage().auditRetention(),
+                clock);
+        stores.measure(telemetry);
+        database = stores;
+        Users known = new Users();
+        AccountAccess accounts = new AccountAccess(known, exchange);
+        Audit audit = new Audit(stores.audit(), known, exchange, clock);
+        FeatureContext gateway = new FeatureContext(context, exchange, known, accounts, audit, clock, telemetry);
+        UsersFeature identity = new UsersFeature(gateway, options.identity(), stores, storage.secret(), random);
+        users = identity;
+        ClientAdmission admission = ClientAdmission.of(vertx, options, identity.signatures(), audit, clock, telemetry);
         parts = new GatewayParts(
-                context, service, access.commands(), access.readers(), files, accounts, entrance, storage.database());
-        follow(service);
-        vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> management.sessions().expire(clock.millis()));
-        return processes.servesApi()
-                ? Contract.read(vertx, GatewayApi.GROUP)
-                        .compose(contract -> serve(contract, management, service, accounts))
-                : management.follow(() -> {});
+                context,
+                exchange,
+                access.commands(),
+                access.readers(),
+                options.model().snapshots(),
+                accounts,
+                admission,
+                storage.database());
+        follow(exchange);
+        return options.servesApi()
+                ? Contract.read(vertx, GatewayApi.GROUP).compose(contract -> serve(contract, gateway, identity, stores))
+                : load(identity, stores, () -> {});
     }
 
-    private Future<?> serve(
-            Contract contract, UserManagement management, ExchangeService service, AccountAccess accounts) {
-        Authentication authentication = new Authentication(management.sessions(), management.signatures());
-        NetworkOptions network = options.network();
-        RateLimiter rateLimiter = parts().entrance().rates();
-        ConnectionGuard guard = parts().entrance().connections();
-        EventCalls events = new EventCalls(service, accounts);
-        Calls calls = new Calls(service, contract, management.audit(service), telemetry.hop("gateway"))
+    /** Loads the users, and begins to store what changes. */
+    private Future<Void> load(UsersFeature identity, GatewayDatabase stores, Runnable closeUnauthenticated) {
+        return identity.follow(closeUnauthenticated)
+                .compose(loaded -> stores.resume(vertx, storage.folder()))
+                .onSuccess(resumed -> stores.start(vertx));
+    }
+
+    private Future<?> serve(Contract contract, FeatureContext gateway, UsersFeature identity, GatewayDatabase stores) {
+        Optional<RedisLink> redis = options.redis()
+                .map(address -> RedisLink.open(vertx, address, REDIS_TIMEOUT, connection -> Future.succeededFuture()));
+        ProcessSurvey survey = new ProcessSurvey(
+                vertx, options.redis(), node.map(own -> own.vertx().eventBus()));
+        TradingFeature trading = new TradingFeature(gateway, parts().admission().rates()::admit);
+        RoutingFeature routing =
+                new RoutingFeature(gateway, options.routing(), stores.parents(), storage.secret(), node);
+        // One entry for each folder.
+        List<Feature> features = List.of(
+                trading,
+                new AccountsFeature(gateway, identity.changes(), stores.documents()),
+                identity,
+                new FirmsFeature(gateway, identity),
+                new MarketFeature(gateway, redis),
+                routing,
+                new ConsoleFeature(gateway, redis, survey));
+        Calls calls = new Calls(gateway.exchange(), contract, gateway.audit(), telemetry.hop("gateway"))
                 .putIndependent(Call.CONTRACT, request -> Future.succeededFuture(Reply.ok(contract.document())))
                 .putIndependent(Call.TIME, request -> Future.succeededFuture(Reply.ok(time())));
-        management.addTo(calls, service, accounts);
-        new OrderCalls(service, accounts).addTo(calls, rateLimiter::admit);
-        events.addTo(calls);
-        new ReadCalls(service, accounts, events).addTo(calls);
-        new MarketCalls(service).addTo(calls);
-        new CalendarCalls(service, clock).addTo(calls);
-        new RiskCalls(service, accounts).addTo(calls);
-        new TransferCalls(service, accounts).addTo(calls);
-        management.routing(service, accounts, processes, telemetry).addTo(calls);
-        share(calls, service);
+        features.forEach(feature -> feature.addTo(calls));
+        Authentication authentication = new Authentication(identity.sessions(), identity.signatures());
+        return openDoors(
+                calls,
+                gateway,
+                trading.events(),
+                authentication,
+                closeUnauthenticated -> load(identity, stores, closeUnauthenticated)
+                        .onSuccess(loaded -> routing.start())
+                        .compose(loaded -> identity.createFirstOperator(storage.folder())));
+    }
+
+    /**
+     * Offers the calls over REST, WebSocket and the binary protocol.
+     *
+     * @param prepare completes when clients can be served. It gets the action that closes unauthenticated connections
+     */
+    private Future<?> openDoors(
+            Calls calls,
+            FeatureContext gateway,
+            EventStreams events,
+            Authentication authentication,
+            Function<Runnable, Future<Void>> prepare) {
+        ExchangeService service = gateway.exchange();
+        Contract contract = calls.contract();
+        NetworkOptions network = options.network();
+        RateLimiter rateLimiter = parts().admission().rates();
+        ConnectionGuard guard = parts().admission().connections();
         Duration loginTimeout = options.identity().loginTimeout();
         Sockets sockets = new Sockets(calls, service, events, authentication, rateLimiter, clock, loginTimeout);
         SocketServer<Client> socketServer =
@@ -200,10 +246,10 @@ public final class GatewayServer extends VerticleBase {
             socketServer.check();
         });
         Router router = route(rest, contract, guard, socketServer, sockets);
-        BinaryCalls binary = new BinaryCalls(calls, service, accounts);
+        BinaryCalls binary = new BinaryCalls(calls, service, gateway.accounts());
         BinaryServer.Services shared = new BinaryServer.Services(
                 binary, service, events, authentication, rateLimiter, guard, clock, loginTimeout);
-        return management.start(service, firstPassword, socketServer::check).compose(started -> listen(router, shared));
+        return prepare.apply(socketServer::check).compose(prepared -> listen(router, shared));
     }
 
     private Router route(
@@ -220,19 +266,6 @@ public final class GatewayServer extends VerticleBase {
         return router;
     }
 
-    /** Adds the calls for the shared configuration and the running system, and copies the market to Redis. */
-    private void share(Calls calls, ExchangeService service) {
-        Optional<RedisLink> link = processes
-                .redis()
-                .map(address -> RedisLink.open(vertx, address, REDIS_TIMEOUT, connection -> Future.succeededFuture()));
-        new ConfigurationCalls(link.map(opened -> new ConfigurationService(vertx, opened, clock, Optional.empty())))
-                .addTo(calls);
-        Optional<EventBus> bus = processes.own().map(node -> node.vertx().eventBus());
-        new SystemCalls(vertx, new ProcessSurvey(vertx, processes.redis(), bus), link, clock).addTo(calls);
-        link.map(opened -> new MarketCopy(service, opened))
-                .ifPresent(copy -> vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> copy.update()));
-    }
-
     private JsonObject time() {
         return new JsonObject().put("time", clock.nanos() / 1_000);
     }
@@ -246,7 +279,8 @@ public final class GatewayServer extends VerticleBase {
         if (queue != null) {
             queue.close();
         }
-        return identity == null ? Future.succeededFuture() : identity.stop();
+        // Stores the changes that the database does not have yet.
+        return database == null ? Future.succeededFuture() : database.stop(vertx, storage.folder());
     }
 
     private void follow(ExchangeService service) {
@@ -284,13 +318,13 @@ public final class GatewayServer extends VerticleBase {
                 .setUseAlpn(false);
         HttpListener listener =
                 new HttpListener(vertx, "gateway", http).clock(clock).connections(shared.guard()::connected);
-        Entrance entrance = parts().entrance();
-        entrance.certificate().ifPresent(listener::certificate);
+        ClientAdmission admission = parts().admission();
+        admission.certificate().ifPresent(listener::certificate);
         Future<?> started = listener.start(router).onSuccess(server -> port = server.actualPort());
         OptionalInt binary = options.network().binaryPort();
         return binary.isEmpty()
                 ? started
-                : started.compose(server -> entrance.listen(
+                : started.compose(server -> admission.listen(
                                 vertx,
                                 "gateway.binary-port",
                                 options.address().withPort(binary.getAsInt()),

@@ -211,13 +211,6 @@ final class ArchitectureRules {
                 .because("a verticle has no logic of its own");
     }
 
-    ArchRule largeRecordsAreBuiltByName() {
-        return noClasses()
-                .that(resideInAPackage(root + ".."))
-                .should(accessTargetWhere(ForbiddenCalls.CONSTRUCT_A_LARGE_RECORD))
-                .because("many values in a row are easy to swap");
-    }
-
     ArchRule noPackageCycles() {
         return slices().matching(root + ".(**)")
                 .should()

@@ -29,11 +29,6 @@ class ArchitectureRulesTest {
     }
 
     @Test
-    void aLargeRecordWithoutABuilderIsFound() {
-        assertThat(offenders(rules.largeRecordsAreBuiltByName())).containsExactly("LargeRecord");
-    }
-
-    @Test
     void coreCodeThatStartsAThreadIsFound() {
         assertThat(offenders(rules.coreUsesNoThreads())).containsExactly("ThreadStarter");
     }

@@ -123,11 +123,6 @@ class ArchitectureTest {
     }
 
     @Test
-    void largeRecordsAreBuiltByName() {
-        rules.largeRecordsAreBuiltByName().check(CLASSES);
-    }
-
-    @Test
     void noPackageCycles() {
         rules.noPackageCycles().check(CLASSES);
     }

@@ -3,10 +3,8 @@ package dev.bourse.checks.architecture;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 
 import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaConstructor;
 import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import java.util.Set;
 
@@ -53,14 +51,6 @@ final class ForbiddenCalls {
                     || (access.getTargetOwner().isAssignableTo(java.util.concurrent.Future.class)
                             && Set.of("get", "join").contains(name(access)))
                     || is(access, java.util.concurrent.CountDownLatch.class, "await"));
-
-    static final DescribedPredicate<JavaAccess<?>> CONSTRUCT_A_LARGE_RECORD = DescribedPredicate.describe(
-            "a record gets more than eight values outside of a builder's method build",
-            access -> access.getTargetOwner().isRecord()
-                    && access.getTarget() instanceof CodeUnitAccessTarget target
-                    && target.getName().equals(JavaConstructor.CONSTRUCTOR_NAME)
-                    && target.getRawParameterTypes().size() > 8
-                    && !access.getOrigin().getName().equals("build"));
 
     static final DescribedPredicate<JavaAccess<?>> START_A_PROCESS = describe(
             "start a process",

@@ -38,7 +38,6 @@ public final class OrderReporter {
     private final OrderClient client;
     private final OrderReports reports;
     private final ModelOrders fromModel;
-    private final RequestAnswers answers;
     private long applied;
     private long silentUntil;
     private long reported;
@@ -55,7 +54,6 @@ public final class OrderReporter {
         orders = new SessionOrders(stream);
         reports = new OrderReports(client);
         fromModel = new ModelOrders(client, orders, reports);
-        answers = new RequestAnswers(orders, reports);
     }
 
     /** Starts a new session after the last output in the model. */
@@ -232,19 +230,20 @@ public final class OrderReporter {
     void timerSet(CancelTimerSetDecoder event) {
         PendingRequest request = answer(event.correlationId());
         if (request != null) {
-            send(answers.timerSet(request, event));
+            send(reports.timerSet(request, event));
         }
     }
 
     void rejected(RejectedDecoder event) {
         PendingRequest request = answer(event.correlationId());
         if (request != null) {
-            reject(request, answers.problem(request, event));
+            reject(request, reports.problem(request, event));
         }
     }
 
     private void reject(PendingRequest request, Problem problem) {
-        answers.rejection(request, problem).ifPresent(request.isOrder() ? this::report : this::send);
+        reports.rejection(request, orders.find(request.order().firstClientId()), problem)
+                .ifPresent(request.isOrder() ? this::report : this::send);
     }
 
     /** The client did not wait for the rejection of an order whose ClOrdID the account has used in another session. */

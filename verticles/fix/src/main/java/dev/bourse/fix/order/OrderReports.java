@@ -1,12 +1,17 @@
 package dev.bourse.fix.order;
 
+import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.OrderPreviewedDecoder;
+import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Step;
+import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import quickfix.field.AvgPx;
 import quickfix.field.BusinessRejectReason;
@@ -185,6 +190,39 @@ public final class OrderReports {
                                 : CxlRejResponseTo.ORDER_CANCEL_REPLACE_REQUEST)
                 .put(CxlRejReason.FIELD, OrderCodes.cancelRejectReason(problem.code(), order != null))
                 .put(Text.FIELD, text(problem));
+    }
+
+    Problem problem(PendingRequest request, RejectedDecoder event) {
+        OrderIdentity order = request.order();
+        if (request.wasVoided(event)) {
+            return Problem.of(
+                    ErrorCode.EXCHANGE_UNAVAILABLE,
+                    "The request did not reach the exchange in time, and was not executed");
+        }
+        return order.instrument() == 0
+                ? Rejections.problem(event.reason())
+                : Rejections.problem(event.reason(), event.allowed(), instrument(order), order.buy());
+    }
+
+    /** Empty for a request that the client did not make. */
+    Optional<FixBody> rejection(PendingRequest request, @Nullable SessionOrder order, Problem problem) {
+        return switch (request.kind()) {
+            case NEW, DRY_RUN ->
+                Optional.of(because(unaccepted(request, ExecType.REJECTED, OrdStatus.REJECTED), problem));
+            case REPLACE, CANCEL ->
+                Optional.of(cancelReject(request.kind(), request.clientId(), request.originalId(), order, problem));
+            case MASS_CANCEL -> Optional.of(massCancelReject(request.clientId(), scopeOf(request), problem));
+            case VOID -> Optional.empty();
+        };
+    }
+
+    FixBody timerSet(PendingRequest request, CancelTimerSetDecoder event) {
+        return massCancelled(request, 0)
+                .put(
+                        Text.FIELD,
+                        event.cancelTime() == 0
+                                ? "cancel-after: off"
+                                : "cancel-after: " + Instant.ofEpochMilli(event.cancelTime() / 1_000));
     }
 
     FixBody massCancelled(PendingRequest request, long orders) {

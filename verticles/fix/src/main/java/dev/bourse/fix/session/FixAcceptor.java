@@ -49,7 +49,7 @@ public final class FixAcceptor {
     /** Opens the port, and returns its number. */
     public Future<Integer> listen() {
         return host.gateway()
-                .entrance()
+                .admission()
                 .listen(vertx, "fix.port", host.options().address(), this::accept);
     }
 
@@ -73,7 +73,7 @@ public final class FixAcceptor {
 
     private void accept(NetSocket socket) {
         Address address = Address.find(socket.remoteAddress().hostAddress()).orElse(Address.UNKNOWN);
-        ConnectionGuard guard = host.gateway().entrance().connections();
+        ConnectionGuard guard = host.gateway().admission().connections();
         if (stopped || !guard.open(address)) {
             socket.close();
             return;

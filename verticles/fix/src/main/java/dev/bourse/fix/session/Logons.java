@@ -4,7 +4,7 @@ import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.FixFrames;
 import dev.bourse.fix.order.OrderReports;
 import dev.bourse.fix.store.SessionPosition;
-import dev.bourse.gateway.Entrance;
+import dev.bourse.gateway.ClientAdmission;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.platform.http.limit.Address;
@@ -74,12 +74,13 @@ final class Logons {
     }
 
     private Principal authenticate(Address from, LogonRequest logon) {
-        Entrance entrance = host.gateway().entrance();
-        entrance.rates().admit(from);
+        ClientAdmission admission = host.gateway().admission();
+        admission.rates().admit(from);
         logon.check(host.options().compId());
-        Principal principal = entrance.signatures()
+        Principal principal = admission
+                .signatures()
                 .principal(logon.key(), logon.secret(), from, host.clock().millis());
-        entrance.rates().admit(principal);
+        admission.rates().admit(principal);
         host.gateway().exchange().requireCurrent();
         if (logon.dropCopy()) {
             Call.ORDERS.check(principal);
@@ -120,7 +121,7 @@ final class Logons {
                     sessions.put(key, session);
                     session.released.future().onComplete(released -> sessions.remove(key, session));
                     host.gateway()
-                            .entrance()
+                            .admission()
                             .audit()
                             .recordLogon(principal, connection.address, "fixLogon", logon.name(principal));
                     session.start(unconfirmed);

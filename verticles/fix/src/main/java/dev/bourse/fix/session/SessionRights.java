@@ -48,7 +48,7 @@ final class SessionRights implements OrderClient {
     boolean count() {
         try {
             limit = null;
-            gateway.entrance().rates().admit(principal);
+            gateway.admission().rates().admit(principal);
         } catch (Problem tooMany) {
             limit = tooMany;
             limited++;
@@ -68,7 +68,7 @@ final class SessionRights implements OrderClient {
         limited = nowMillis / 1_000 == second ? limited : 0;
         second = nowMillis / 1_000;
         cancellation.check(nowMillis);
-        return gateway.entrance().signatures().isLive(principal, nowMillis);
+        return gateway.admission().signatures().isLive(principal, nowMillis);
     }
 
     void onDisconnected() {

@@ -10,9 +10,12 @@ import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.Documents;
+import dev.bourse.gateway.json.RuleDocuments;
 import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.Limits;
 import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.PartialUpdate;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.gateway.users.UserChanges;
 import dev.bourse.gateway.users.identity.AccountClaim;
@@ -31,8 +34,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Opens accounts and verifies them. */
-public final class AccountCalls {
+/** Opens, verifies, limits and closes accounts. */
+final class AccountCalls {
     private static final int MAX_DOCUMENTS = 10;
     private static final int MAX_ACCOUNT = (1 << 22) - 1;
     /** Attempts to find a free account number. */
@@ -55,8 +58,7 @@ public final class AccountCalls {
         PROOF_OF_ADDRESS
     }
 
-    public AccountCalls(
-            ExchangeService exchange, Users users, AccountAccess accounts, UserChanges changes, Clock clock) {
+    AccountCalls(ExchangeService exchange, Users users, AccountAccess accounts, UserChanges changes, Clock clock) {
         this.exchange = exchange;
         this.users = users;
         this.accounts = accounts;
@@ -64,9 +66,12 @@ public final class AccountCalls {
         this.clock = clock;
     }
 
-    /** Registers the handlers of these calls. */
-    public void addTo(Calls calls) {
-        calls.put(Call.OPEN_ACCOUNT, this::open)
+    void addTo(Calls calls) {
+        calls.put(Call.ACCOUNT, request -> exchange.caughtUp().map(caughtUp -> read(request)))
+                .put(Call.ACCOUNT_LIMITS, request -> exchange.caughtUp().map(caughtUp -> accountLimits(request)))
+                .put(Call.SET_ACCOUNT_LIMITS, this::setAccountLimits)
+                .put(Call.CLOSE_ACCOUNT, this::closeAccount)
+                .put(Call.OPEN_ACCOUNT, this::open)
                 .put(Call.VERIFICATIONS, request -> exchange.caughtUp().map(caughtUp -> verifications(request)))
                 .put(
                         Call.VERIFICATION,
@@ -221,5 +226,50 @@ public final class AccountCalls {
                 fields.text("fileName", 200),
                 fields.whole("bytes", 1, 100_000_000),
                 fields.text("sha256", 64));
+    }
+
+    private Reply read(Request request) {
+        return Reply.ok(Documents.account(accounts.read(request.principal(), request.parameters()), exchange.model()));
+    }
+
+    private Reply accountLimits(Request request) {
+        Account account = accounts.read(request.principal(), request.parameters());
+        return Reply.ok(new JsonObject()
+                .put("account", account.id())
+                .put("limits", RuleDocuments.limits(account.limits()))
+                .put("sequence", exchange.model().applied()));
+    }
+
+    private Future<Reply> setAccountLimits(Request request) {
+        int account = managed(request, FirmRight.LIMIT);
+        if (accounts.account(account).isFirm() && request.principal().role() != Role.OPERATOR) {
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "Only an operator can set the limits of a firm")
+                    .field("account");
+        }
+        Fields body = request.body().notEmpty();
+        Limits limits = new Limits(
+                PartialUpdate.limit(body, "maxOpenOrders", Integer.MAX_VALUE),
+                PartialUpdate.limit(body, "maxOrdersPerSecond", Integer.MAX_VALUE),
+                PartialUpdate.limit(body, "maxOrderLots", Long.MAX_VALUE),
+                PartialUpdate.limit(body, "maxOrderUnits", Long.MAX_VALUE),
+                PartialUpdate.limit(body, "maxPositionLots", Long.MAX_VALUE),
+                PartialUpdate.limit(body, "maxDayLots", Long.MAX_VALUE));
+        return exchange.change(
+                exchange.commands().setLimits(account, limits),
+                answer -> RuleDocuments.accountLimits(answer).put("account", account));
+    }
+
+    private Future<Reply> closeAccount(Request request) {
+        int account = managed(request, FirmRight.MANAGE);
+        return exchange.change(
+                exchange.commands().close(account),
+                answer -> new JsonObject()
+                        .put("account", account)
+                        .put("before", new JsonObject().put("closed", false))
+                        .put("after", new JsonObject().put("closed", true)));
+    }
+
+    private int managed(Request request, FirmRight right) {
+        return accounts.account(accounts.named(request, Fields.ABSENT, right)).id();
     }
 }

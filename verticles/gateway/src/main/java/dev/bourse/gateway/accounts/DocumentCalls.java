@@ -21,7 +21,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /** Takes the files of the documents with which traders open an account, and shows them to operators. */
-public final class DocumentCalls {
+final class DocumentCalls {
     private static final int MAX_ACCOUNT = (1 << 22) - 1;
     private static final int SHA256_LENGTH = 64;
 
@@ -29,14 +29,13 @@ public final class DocumentCalls {
     private final Users users;
     private final DocumentStore store;
 
-    public DocumentCalls(Vertx vertx, Users users, DocumentStore store) {
+    DocumentCalls(Vertx vertx, Users users, DocumentStore store) {
         this.vertx = vertx;
         this.users = users;
         this.store = store;
     }
 
-    /** Registers the handlers of these calls. */
-    public void addTo(Calls calls) {
+    void addTo(Calls calls) {
         calls.putIndependent(Call.SEND_DOCUMENT, this::send).putIndependent(Call.DOCUMENT, this::read);
     }
 

@@ -20,7 +20,6 @@ import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.gateway.order.Rejections;
-import dev.bourse.gateway.trading.ReadCalls;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -37,7 +36,7 @@ import java.util.function.Predicate;
  * Moves money and shares in and out. A payment service outside of the gateway pays approved transfers, so no call waits
  * for it.
  */
-public final class TransferCalls {
+final class TransferCalls {
     private static final int MAX_ACCOUNT = (1 << 22) - 1;
     private static final int MAX_REASON_LENGTH = 36;
     /** Maximum number of transfers that are checked for a page. */
@@ -52,13 +51,12 @@ public final class TransferCalls {
     private final ExchangeService exchange;
     private final AccountAccess accounts;
 
-    public TransferCalls(ExchangeService exchange, AccountAccess accounts) {
+    TransferCalls(ExchangeService exchange, AccountAccess accounts) {
         this.exchange = exchange;
         this.accounts = accounts;
     }
 
-    /** Registers the handlers of these calls. */
-    public void addTo(Calls calls) {
+    void addTo(Calls calls) {
         calls.put(Call.DEPOSIT, this::deposit)
                 .put(Call.REQUEST_DEPOSIT, this::requestDeposit)
                 .put(
@@ -152,7 +150,7 @@ public final class TransferCalls {
                 : Optional.empty();
         Predicate<Transfer> filter = filter(parameters);
         long before = parameters.whole("after", 0, Long.MAX_VALUE, Long.MAX_VALUE);
-        int limit = ReadCalls.limit(parameters);
+        int limit = parameters.pageLimit();
         Iterator<Transfer> newestFirst = account.map(
                         owner -> exchange.model().transfers().before(owner.id(), before))
                 .orElseGet(() -> exchange.model().transfers().before(before))

@@ -6,7 +6,7 @@ import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.rest.Authentication;
 import dev.bourse.gateway.rest.ConnectionGuard;
 import dev.bourse.gateway.rest.RateLimiter;
-import dev.bourse.gateway.trading.EventCalls;
+import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
@@ -37,7 +37,7 @@ public final class BinaryServer {
     public record Services(
             BinaryCalls calls,
             ExchangeService exchange,
-            EventCalls events,
+            EventStreams events,
             Authentication authentication,
             RateLimiter rates,
             ConnectionGuard guard,

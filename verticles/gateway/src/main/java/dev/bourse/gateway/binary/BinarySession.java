@@ -14,7 +14,7 @@ import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.trading.CancelOnDisconnect;
-import dev.bourse.gateway.trading.EventCalls;
+import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.gateway.trading.EventStreams.EventSink;
 import dev.bourse.gateway.trading.EventStreams.EventStream;
 import dev.bourse.gateway.users.identity.Signatures.Signed;
@@ -227,13 +227,13 @@ final class BinarySession implements EventSink {
 
     private Future<JsonObject> subscribe(SubscribeDecoder request) {
         Call.EVENTS.check(principal);
-        EventCalls events = services.events();
+        EventStreams events = services.events();
         Account account = events.account(principal);
         long after = request.after() < 0 ? services.exchange().model().applied() : request.after();
         return events.above(account, after).map(reached -> {
             if (!ended) {
                 unsubscribe();
-                stream = events.streams().open(account, after, this);
+                stream = events.open(account, after, this);
             }
             return JsonObject.of("sequence", after);
         });

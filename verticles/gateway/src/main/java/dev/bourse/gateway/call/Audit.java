@@ -8,6 +8,7 @@ import dev.bourse.gateway.audit.AuditEntry.Outcome;
 import dev.bourse.gateway.audit.AuditQuery;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.AuditLog;
+import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Address;
@@ -69,9 +70,9 @@ public final class Audit {
     private final ChangedValues values;
     private final Clock clock;
 
-    public Audit(AuditLog log, ChangedValues values, Clock clock) {
+    public Audit(AuditLog log, Users users, ExchangeService exchange, Clock clock) {
         this.log = log;
-        this.values = values;
+        values = new ChangedValues(users, exchange);
         this.clock = clock;
     }
 

@@ -16,11 +16,11 @@ import java.util.Optional;
  * What a call changes, for the audit log. It is read before and after the call. The answers of other calls have the
  * fields {@code before} and {@code after} already.
  */
-public final class ChangedValues {
+final class ChangedValues {
     private final Users users;
     private final ExchangeService exchange;
 
-    public ChangedValues(Users users, ExchangeService exchange) {
+    ChangedValues(Users users, ExchangeService exchange) {
         this.users = users;
         this.exchange = exchange;
     }

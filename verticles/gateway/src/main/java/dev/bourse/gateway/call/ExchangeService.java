@@ -11,6 +11,7 @@ import dev.bourse.gateway.order.Commands;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.gateway.port.Exchange;
+import dev.bourse.gateway.port.ExchangeFailure;
 import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;
 import dev.bourse.platform.flow.Backoff;
@@ -23,6 +24,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -136,7 +138,7 @@ public final class ExchangeService implements Outputs.Owner {
     /** Rejects a call while the model lacks outputs from before the gateway's start. */
     public void requireCurrent() {
         if (!isCurrent()) {
-            throw ExchangeProblems.behind();
+            throw behind();
         }
     }
 
@@ -168,8 +170,7 @@ public final class ExchangeService implements Outputs.Owner {
         }
         inFlight += count;
         Promise<T> promise = Promise.promise();
-        long timer =
-                vertx.setTimer(limits.timeout().toMillis(), fired -> fail(promise, ExchangeProblems.unknownOutcome()));
+        long timer = vertx.setTimer(limits.timeout().toMillis(), fired -> fail(promise, unknownOutcome()));
         sending.get()
                 .onComplete(result -> context.runOnContext(called -> {
                     inFlight -= count;
@@ -178,7 +179,7 @@ public final class ExchangeService implements Outputs.Owner {
                         answered = Math.max(answered, lastOutput.applyAsLong(result.result()));
                         promise.tryComplete(result.result());
                     } else {
-                        fail(promise, ExchangeProblems.of(result.cause()));
+                        fail(promise, problem(result.cause()));
                     }
                 }));
         return promise.future();
@@ -199,13 +200,13 @@ public final class ExchangeService implements Outputs.Owner {
         }
         if (waiting.size() >= limits.maxInFlight()) {
             overloaded.increment();
-            return Future.failedFuture(ExchangeProblems.behind());
+            return Future.failedFuture(behind());
         }
         Promise<Void> promise = Promise.promise();
         OutputWaiters.Waiter entry = waiting.add(number, promise::tryComplete);
         long timer = vertx.setTimer(limits.timeout().toMillis(), fired -> {
             waiting.remove(entry);
-            promise.tryFail(ExchangeProblems.behind());
+            promise.tryFail(behind());
         });
         return promise.future().onComplete(reached -> vertx.cancelTimer(timer));
     }
@@ -215,9 +216,19 @@ public final class ExchangeService implements Outputs.Owner {
         return reached(answered);
     }
 
+    /** As {@link #submit}, and completes once the model has all outputs of the answer. */
+    public Future<CommittedAnswer> submitAndApply(byte[] command) {
+        return submit(command).compose(answer -> reached(answer.lastOutput()).map(answer));
+    }
+
     /** Sends a command, and creates the reply once the model has all of its outputs. */
     public Future<Reply> reply(byte[] command, Function<CommittedAnswer, Reply> reply) {
         return execute(command).compose(answer -> reached(answer.lastOutput()).map(reached -> reply.apply(answer)));
+    }
+
+    /** As {@link #reply}, for a change of rules whose answer is its effect and its sequence. */
+    public Future<Reply> change(byte[] command, Function<CommittedAnswer, JsonObject> effect) {
+        return reply(command, answer -> Reply.ok(effect.apply(answer).put("sequence", answer.lastOutput())));
     }
 
     /**
@@ -280,5 +291,30 @@ public final class ExchangeService implements Outputs.Owner {
         if (isFirst && cause instanceof Problem problem && problem.code() == ErrorCode.UNKNOWN_OUTCOME) {
             unanswered.increment();
         }
+    }
+
+    private static Throwable problem(Throwable cause) {
+        if (!(cause instanceof ExchangeFailure failed)) {
+            return cause;
+        }
+        return failed.mayBeApplied()
+                ? unknownOutcome()
+                : Problem.of(
+                                ErrorCode.EXCHANGE_UNAVAILABLE,
+                                failed.getMessage() + ". Nothing was executed, retry the request")
+                        .retryAfter(1);
+    }
+
+    static Problem unknownOutcome() {
+        return Problem.of(
+                        ErrorCode.UNKNOWN_OUTCOME,
+                        "The exchange did not answer in time, and may have executed the command. A retry with the"
+                                + " same clientOrderId or reference is executed at most once")
+                .retryAfter(1);
+    }
+
+    private static Problem behind() {
+        return Problem.of(ErrorCode.MODEL_BEHIND, "The gateway is behind the exchange. Retry the request")
+                .retryAfter(1);
     }
 }

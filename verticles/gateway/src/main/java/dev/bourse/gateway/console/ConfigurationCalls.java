@@ -26,19 +26,18 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** Shows and changes the configuration that all processes share, for operators. */
-public final class ConfigurationCalls {
+final class ConfigurationCalls {
     private static final int MAX_KEY_LENGTH = 64;
     private static final int MAX_VALUE_LENGTH = 4_096;
 
     private final Optional<ConfigurationService> configuration;
 
     /** @param configuration empty if the gateway has no Redis */
-    public ConfigurationCalls(Optional<ConfigurationService> configuration) {
+    ConfigurationCalls(Optional<ConfigurationService> configuration) {
         this.configuration = configuration;
     }
 
-    /** Registers the handlers of these calls. */
-    public void addTo(Calls calls) {
+    void addTo(Calls calls) {
         calls.putIndependent(Call.CONFIGURATION, request -> answered(read()))
                 .putIndependent(Call.CHANGE_CONFIGURATION, request -> answered(change(request)))
                 .putIndependent(Call.CONFIGURATION_HISTORY, request -> answered(history(request)));

@@ -34,7 +34,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The calls below {@code /v1/system}, which show all running processes. Runs on the gateway's context. */
-public final class SystemCalls {
+final class SystemCalls {
     /** Callers share an answer for this time, so that the load on the processes does not grow with their number. */
     private static final long SHARED_MILLIS = 250;
 
@@ -62,7 +62,7 @@ public final class SystemCalls {
     }
 
     /** @param redis empty if the gateway has no Redis */
-    public SystemCalls(Vertx vertx, ProcessSurvey survey, Optional<RedisLink> redis, Clock clock) {
+    SystemCalls(Vertx vertx, ProcessSurvey survey, Optional<RedisLink> redis, Clock clock) {
         this.vertx = vertx;
         this.survey = survey;
         this.redis = redis;
@@ -70,8 +70,7 @@ public final class SystemCalls {
         drills = redis.map(link -> new KillDrills(vertx, link, survey, this::reports, clock));
     }
 
-    /** Registers the handlers of these calls. */
-    public void addTo(Calls calls) {
+    void addTo(Calls calls) {
         calls.putIndependent(Call.SYSTEM, request -> system())
                 .putIndependent(
                         Call.QUEUES,

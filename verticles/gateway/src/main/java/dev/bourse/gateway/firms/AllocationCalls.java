@@ -9,7 +9,9 @@ import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.CommandBatches;
 import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.PreparedCommand;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.FirmDocuments;
 import dev.bourse.gateway.model.Account;
@@ -19,9 +21,6 @@ import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.Rejections;
-import dev.bourse.gateway.trading.CommandBatches;
-import dev.bourse.gateway.trading.OrderCalls.Prepared;
-import dev.bourse.gateway.trading.ReadCalls;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -34,7 +33,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Allocates the trades of block accounts, and answers give-ups. All changes can be repeated safely. */
-public final class AllocationCalls {
+final class AllocationCalls {
     private static final int MAX_ITEMS = 100;
     /** Maximum number of allocations that are checked for a page. */
     private static final int MAX_CHECKED = 10_000;
@@ -45,13 +44,12 @@ public final class AllocationCalls {
     private final ExchangeService exchange;
     private final AccountAccess accounts;
 
-    public AllocationCalls(ExchangeService exchange, AccountAccess accounts) {
+    AllocationCalls(ExchangeService exchange, AccountAccess accounts) {
         this.exchange = exchange;
         this.accounts = accounts;
     }
 
-    /** Registers the handlers of these calls. */
-    public void addTo(Calls calls) {
+    void addTo(Calls calls) {
         calls.put(Call.ALLOCATE, this::allocate)
                 .put(Call.END_GIVE_UP, request -> exchange.caughtUp().compose(caughtUp -> end(request)))
                 .put(Call.ALLOCATIONS, request -> exchange.caughtUp().map(caughtUp -> list(request)));
@@ -62,7 +60,7 @@ public final class AllocationCalls {
         int block = accounts.named(request, body, FirmRight.ALLOCATE);
         ListedInstrument instrument = exchange.model().listed(body.text("symbol", 16));
         Side side = body.choice("side", List.of(Side.BUY, Side.SELL));
-        Function<Fields, Prepared> prepare = item -> {
+        Function<Fields, PreparedCommand> prepare = item -> {
             String reference = item.clientId("reference");
             byte[] command = exchange.commands()
                     .allocate(
@@ -72,7 +70,7 @@ public final class AllocationCalls {
                             side,
                             item.steps("quantity", instrument.lot()),
                             receiver(request, item));
-            return new Prepared(
+            return new PreparedCommand(
                     command,
                     answer -> result(answer, block, reference, instrument)
                             .map(done -> done.containsKey("repeated") ? Reply.ok(done) : Reply.created(done)));
@@ -129,7 +127,7 @@ public final class AllocationCalls {
         Account account = accounts.read(request.principal(), parameters);
         AllocationState state = parameters.choice("status", STATES, AllocationState.NULL_VAL);
         long last = parameters.whole("after", 0, Long.MAX_VALUE, Long.MAX_VALUE);
-        int limit = ReadCalls.limit(parameters);
+        int limit = parameters.pageLimit();
         int firm = firms().firmOf(account.id());
         Iterator<Allocation> newestFirst = firm == 0
                 ? Collections.emptyIterator()

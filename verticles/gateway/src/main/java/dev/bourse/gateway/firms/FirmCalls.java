@@ -5,7 +5,9 @@ import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.CommandBatches;
 import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.PreparedCommand;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.FirmDocuments;
 import dev.bourse.gateway.model.Account;
@@ -13,9 +15,6 @@ import dev.bourse.gateway.model.Firm;
 import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.Rejections;
-import dev.bourse.gateway.trading.CommandBatches;
-import dev.bourse.gateway.trading.OrderCalls.Prepared;
-import dev.bourse.gateway.trading.ReadCalls;
 import dev.bourse.gateway.users.identity.FirmMembership;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.Pages;
@@ -28,19 +27,18 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Creates firms, opens their accounts, and lists both. */
-public final class FirmCalls {
+final class FirmCalls {
     private static final int MAX_NEW_ACCOUNTS = 100;
 
     private final ExchangeService exchange;
     private final AccountAccess accounts;
 
-    public FirmCalls(ExchangeService exchange, AccountAccess accounts) {
+    FirmCalls(ExchangeService exchange, AccountAccess accounts) {
         this.exchange = exchange;
         this.accounts = accounts;
     }
 
-    /** Registers the handlers of these calls. */
-    public void addTo(Calls calls) {
+    void addTo(Calls calls) {
         calls.put(Call.SET_FIRM, this::setFirm)
                 .put(Call.FIRMS, request -> exchange.caughtUp().map(caughtUp -> firms()))
                 .put(Call.OPEN_FIRM_ACCOUNTS, this::openAccounts)
@@ -72,10 +70,10 @@ public final class FirmCalls {
     }
 
     /** A repeated request returns the account that has the name. */
-    private Prepared open(int firm, Fields item) {
+    private PreparedCommand open(int firm, Fields item) {
         String name = item.clientId("name");
         boolean block = item.flag("block");
-        return new Prepared(
+        return new PreparedCommand(
                 exchange.commands().openInFirm(firm, name, block),
                 answer -> exchange.reached(answer.lastOutput()).map(reached -> {
                     Optional<RejectReason> reason = CommandOutcome.of(answer, 0).rejection();
@@ -104,7 +102,7 @@ public final class FirmCalls {
                 .get(member.map(FirmMembership::firm).orElseGet(() -> AccountAccess.number(parameters, "firm")));
         String search = parameters.text("search", 36, "").toLowerCase(Locale.ROOT);
         int after = (int) parameters.whole("after", 0, Integer.MAX_VALUE, 0);
-        int limit = ReadCalls.limit(parameters);
+        int limit = parameters.pageLimit();
         List<Account> found = firm.accounts().tailMap(after, false).values().stream()
                 .filter(account -> accounts.mayRead(principal, account.id()) && matches(account, search))
                 .limit(limit)

@@ -9,8 +9,7 @@ import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.FirmDocuments;
 import dev.bourse.gateway.model.Firm;
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.gateway.users.UserCalls;
-import dev.bourse.gateway.users.UserChanges;
+import dev.bourse.gateway.users.UsersFeature;
 import dev.bourse.gateway.users.identity.FirmMembership;
 import dev.bourse.gateway.users.identity.User;
 import dev.bourse.gateway.users.identity.Users;
@@ -29,25 +28,22 @@ import java.util.stream.Stream;
  * Manages the members of firms. A firm creates its own users, so it never gets hold of a user who exists. Each change
  * takes effect at once, also on open connections.
  */
-public final class MemberCalls {
+final class MemberCalls {
     private static final int MAX_MEMBERS = 1_000;
 
     private final Users users;
-    private final UserChanges changes;
-    private final UserCalls userCalls;
+    private final UsersFeature management;
     private final AccountAccess accounts;
     private final Audit audit;
 
-    public MemberCalls(Users users, UserChanges changes, UserCalls userCalls, AccountAccess accounts, Audit audit) {
+    MemberCalls(Users users, UsersFeature management, AccountAccess accounts, Audit audit) {
         this.users = users;
-        this.changes = changes;
-        this.userCalls = userCalls;
+        this.management = management;
         this.accounts = accounts;
         this.audit = audit;
     }
 
-    /** Registers the handlers of these calls. */
-    public void addTo(Calls calls) {
+    void addTo(Calls calls) {
         calls.put(Call.MEMBERS, this::list)
                 .put(Call.ADD_MEMBER, this::add)
                 .put(Call.CHANGE_MEMBER, this::change)
@@ -66,7 +62,7 @@ public final class MemberCalls {
         if (members(firm).count() >= MAX_MEMBERS) {
             throw Problem.of(ErrorCode.TOO_MANY_USERS, "A firm can have " + MAX_MEMBERS + " members");
         }
-        return userCalls
+        return management
                 .createMember(request.body(), membership(firm, request.body()))
                 .map(user -> Reply.created(document(user)));
     }
@@ -77,7 +73,9 @@ public final class MemberCalls {
         boolean keepsAccounts = !request.body().has("accounts")
                 && !request.body().flag("allAccounts")
                 && membership.role() != FirmRole.ADMIN;
-        return changes.change(
+        return management
+                .changes()
+                .change(
                         member(firm, request).name(),
                         newest -> newest.withMembership(
                                 keepsAccounts

@@ -186,13 +186,13 @@ public final class SequencerLink implements Exchange, Outputs {
 
     /** Hands the model and its outputs to the gateway's context, so that a request needs no other thread. */
     private final class Host extends ModelHost<ReadModel> {
-        private static final int LEAST_QUERIES = 2;
+        private static final int MIN_QUERIES = 2;
 
         private final Owner owner;
         private final OutputQueue queue;
 
         Host(Owner owner, OutputQueue queue) {
-            super(source, snapshots, owner::newModel, clock, LEAST_QUERIES);
+            super(source, snapshots, owner::newModel, clock, MIN_QUERIES);
             this.owner = owner;
             this.queue = queue;
         }

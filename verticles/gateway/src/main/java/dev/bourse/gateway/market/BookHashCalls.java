@@ -1,7 +1,6 @@
 package dev.bourse.gateway.market;
 
 import dev.bourse.gateway.access.Call;
-import dev.bourse.gateway.accounts.RiskCalls;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
@@ -22,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  * journal. So callers share one hash of a book for a second, and all books together have a limit. Visitors and
  * unverified users have a small one of their own.
  */
-public final class BookHashCalls {
+final class BookHashCalls {
     private static final int HASHES_PER_SECOND = 10;
     private static final int VISITOR_HASHES_PER_SECOND = 1;
     private static final int VISITOR_BURST = 5;
@@ -37,7 +36,7 @@ public final class BookHashCalls {
     private final TokenBucket ofVisitors;
     private final Map<Integer, Recent> recent = new HashMap<>();
 
-    public BookHashCalls(ExchangeService exchange, Users users, Clock clock) {
+    BookHashCalls(ExchangeService exchange, Users users, Clock clock) {
         this.exchange = exchange;
         this.clock = clock;
         this.users = users;
@@ -45,11 +44,14 @@ public final class BookHashCalls {
         ofVerified = new TokenBucket(HASHES_PER_SECOND, HASHES_PER_SECOND, clock.nanos());
     }
 
-    /** Registers the handler of the call. */
-    public void addTo(Calls calls) {
+    void addTo(Calls calls) {
         calls.put(
                 Call.HASH_BOOK,
-                request -> hash(RiskCalls.instrument(exchange, request).id(), limitOf(request))
+                request -> hash(
+                                exchange.model()
+                                        .listed(request.parameters().text("symbol", 16))
+                                        .id(),
+                                limitOf(request))
                         .map(sequence -> Reply.ok(JsonObject.of("sequence", sequence))));
     }
 

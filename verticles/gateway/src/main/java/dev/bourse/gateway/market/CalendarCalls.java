@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** Returns the planned trading days of the market, and changes a day for an operator. */
-public final class CalendarCalls {
+final class CalendarCalls {
     private static final List<DayOverride> ACTIONS =
             List.of(DayOverride.OPEN, DayOverride.CLOSE, DayOverride.EXTEND, DayOverride.HOLIDAY);
     private static final int MAX_REASON_LENGTH = 80;
@@ -32,13 +32,12 @@ public final class CalendarCalls {
     private final ExchangeService exchange;
     private final Clock clock;
 
-    public CalendarCalls(ExchangeService exchange, Clock clock) {
+    CalendarCalls(ExchangeService exchange, Clock clock) {
         this.exchange = exchange;
         this.clock = clock;
     }
 
-    /** Registers the handlers of these calls. */
-    public void addTo(Calls calls) {
+    void addTo(Calls calls) {
         calls.put(Call.CALENDAR, request -> Future.succeededFuture(Reply.ok(calendar())))
                 .put(Call.OVERRIDE_DAY, this::override);
     }

@@ -16,12 +16,13 @@ import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.function.Function;
 
-/** Adds assets and instruments, and changes trading phases, for operators. */
-public final class MarketCalls {
+/** Lists assets and instruments. Operators add them, and change trading phases. */
+final class MarketCalls {
     private static final List<Phase> PHASES = List.of(
             Phase.PRE_OPEN,
             Phase.OPENING_AUCTION,
@@ -33,15 +34,16 @@ public final class MarketCalls {
 
     private final ExchangeService exchange;
 
-    public MarketCalls(ExchangeService exchange) {
+    MarketCalls(ExchangeService exchange) {
         this.exchange = exchange;
     }
 
-    /** Registers the handlers of these calls. */
-    public void addTo(Calls calls) {
+    void addTo(Calls calls) {
         calls.put(Call.ADD_ASSET, request -> exchange.caughtUp().compose(caughtUp -> addAsset(request)))
                 .put(Call.ADD_INSTRUMENT, request -> exchange.caughtUp().compose(caughtUp -> addInstrument(request)))
-                .put(Call.CHANGE_PHASE, this::changePhase);
+                .put(Call.CHANGE_PHASE, this::changePhase)
+                .put(Call.INSTRUMENTS, request -> Future.succeededFuture(instruments()))
+                .put(Call.ASSETS, request -> Future.succeededFuture(assets()));
     }
 
     private Future<Reply> addAsset(Request request) {
@@ -83,5 +85,20 @@ public final class MarketCalls {
         return exchange.reply(
                 exchange.commands().changePhase(instrument.id(), phase),
                 answer -> Reply.ok(Documents.instrument(instrument)));
+    }
+
+    private Reply instruments() {
+        JsonArray instruments = new JsonArray();
+        exchange.model().instruments().forEach(instrument -> instruments.add(Documents.instrument(instrument)));
+        return Reply.ok(new JsonObject().put("instruments", instruments));
+    }
+
+    private Reply assets() {
+        JsonArray assets = new JsonArray();
+        exchange.model()
+                .assets()
+                .forEach(asset -> assets.add(
+                        new JsonObject().put("symbol", asset.symbol()).put("decimals", asset.decimals())));
+        return Reply.ok(new JsonObject().put("assets", assets));
     }
 }

@@ -19,11 +19,11 @@ import java.util.Map;
  * Copies the traded instruments and their rules to the hash {@code exchange:instruments} in Redis, for other programs.
  * The copy is only for reading, because the exchange itself has the instruments. Runs on the gateway's context.
  */
-public final class MarketCopy {
+final class MarketCopy {
     /** The hash with a JSON document for each symbol. */
-    public static final String KEY = "exchange:instruments";
+    static final String KEY = "exchange:instruments";
 
-    private static final int MOST_AT_ONCE = 1_000;
+    private static final int MAX_AT_ONCE = 1_000;
 
     private final ExchangeService exchange;
     private final RedisLink redis;
@@ -51,13 +51,13 @@ public final class MarketCopy {
         }
     }
 
-    public MarketCopy(ExchangeService exchange, RedisLink redis) {
+    MarketCopy(ExchangeService exchange, RedisLink redis) {
         this.exchange = exchange;
         this.redis = redis;
     }
 
     /** Writes what has changed since the last call. After a new connection, it writes everything. */
-    public void update() {
+    void update() {
         if (writing || !redis.isConnected() || !exchange.isCurrent()) {
             return;
         }
@@ -74,7 +74,7 @@ public final class MarketCopy {
         List<Request> commands = new ArrayList<>();
         for (ListedInstrument instrument : exchange.model().instruments()) {
             Copied current = Copied.of(instrument);
-            if (commands.size() < MOST_AT_ONCE && !current.equals(copied.get(instrument.symbol()))) {
+            if (commands.size() < MAX_AT_ONCE && !current.equals(copied.get(instrument.symbol()))) {
                 next.put(instrument.symbol(), current);
                 commands.add(Request.cmd(Command.HSET)
                         .arg(KEY)
@@ -89,7 +89,7 @@ public final class MarketCopy {
             writing = false;
             if (written.succeeded()) {
                 copied.putAll(next);
-                applied = commands.size() < MOST_AT_ONCE ? now : -1;
+                applied = commands.size() < MAX_AT_ONCE ? now : -1;
             }
         });
     }

@@ -1,6 +1,6 @@
 /**
- * The calls that manage the market: instruments, phases and the calendar. Requests of operators flow in, and commands
- * for the exchange flow out.
+ * The calls that manage the market: instruments, their rules and phases, and the calendar. Requests of operators flow
+ * in, and commands for the exchange flow out.
  */
 @NullMarked
 package dev.bourse.gateway.market;

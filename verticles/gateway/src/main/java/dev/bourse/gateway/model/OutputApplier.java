@@ -1,5 +1,7 @@
 package dev.bourse.gateway.model;
 
+import dev.bourse.exchange.account.BlockTrades;
+import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.AccountClosedDecoder;
 import dev.bourse.exchange.protocol.AccountLimitsSetDecoder;
 import dev.bourse.exchange.protocol.AccountOpenedDecoder;
@@ -22,6 +24,7 @@ import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
 import dev.bourse.exchange.protocol.InstrumentLimitsSetDecoder;
 import dev.bourse.exchange.protocol.KillSwitchSetDecoder;
 import dev.bourse.exchange.protocol.KycChangedDecoder;
+import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.protocol.MarketHaltSetDecoder;
 import dev.bourse.exchange.protocol.MarketTransitionDecoder;
 import dev.bourse.exchange.protocol.MatchingPolicySetDecoder;
@@ -38,19 +41,18 @@ import dev.bourse.exchange.protocol.TransferChangedDecoder;
 import dev.bourse.exchange.protocol.TransitionScheduledDecoder;
 import dev.bourse.exchange.state.Allocation;
 import dev.bourse.exchange.state.OutputListener;
+import dev.bourse.gateway.model.Order.Status;
 import java.util.Objects;
 
 /**
- * Applies the outputs of the exchange to the model. Outputs about resting and rejected orders change nothing. Not
- * thread-safe.
+ * Applies the outputs of the exchange to the model. An output about an order also changes the balances and the position
+ * of its account, and has the amount that the order holds after it. Not thread-safe.
  */
 final class OutputApplier implements OutputListener {
     private final ReadModel model;
-    private final OrderApplier orders;
 
     OutputApplier(ReadModel model) {
         this.model = model;
-        orders = new OrderApplier(model);
     }
 
     @Override
@@ -65,27 +67,81 @@ final class OutputApplier implements OutputListener {
 
     @Override
     public void onOrderAccepted(OrderAcceptedDecoder event) {
-        orders.accepted(event);
+        ListedInstrument instrument = Objects.requireNonNull(
+                model.instruments.get(event.instrumentId()), "an order refers to an unknown instrument");
+        Order order = new Order(event.orderId(), event.accountId(), instrument, event.timestamp(), NewOrder.of(event));
+        model.add(order);
+        hold(order, event.held());
+        position(order).open(order.isBuy(), order.remaining);
+        if (event.hasOptions() == Flag.NO) {
+            publishAccepted(event.outputNumber(), order);
+        }
     }
 
+    /** The event of an order with options waits for them, so that clients get the whole order at once. */
     @Override
     public void onOrderOptionsSet(OrderOptionsSetDecoder event) {
-        orders.optionsSet(event);
+        Order order = model.orderOf(event.orderId());
+        order.setOptions(event);
+        publishAccepted(event.outputNumber(), order);
     }
 
     @Override
     public void onOrderRested(OrderRestedDecoder event) {
-        orders.rested(event);
+        Order order = model.orderOf(event.orderId());
+        long hidden = event.remaining() - event.displayed();
+        order.instrument.book().add(order.id(), order.isBuy(), event.price(), event.displayed(), hidden);
     }
 
     @Override
     public void onExecuted(ExecutedDecoder event) {
-        orders.executed(event);
+        Order order = model.orderOf(event.orderId());
+        boolean ends = event.remaining() == 0;
+        order.remaining = event.remaining();
+        order.filled += event.quantity();
+        order.value += event.value();
+        order.fee += event.fee();
+        order.updatedMicros = event.timestamp();
+        settle(order, event);
+        position(order).open(order.isBuy(), -event.quantity());
+        order.instrument.traded(event.price());
+        if (event.liquidity() != Liquidity.TAKER) {
+            order.instrument.book().execute(order.id(), event.quantity());
+        }
+        if (order.isBuy()) {
+            order.instrument.volume().add(event.timestamp(), event.quantity());
+        }
+        position(order).trade(order.isBuy(), event.quantity(), event.value(), event.fee(), order.instrument.prices);
+        if (ends) {
+            order.status = Status.FILLED;
+            model.end(order);
+        }
+        model.publish(new AccountEvent.Executed(
+                event.outputNumber(),
+                event.timestamp(),
+                order,
+                event.matchId(),
+                event.price(),
+                event.quantity(),
+                event.value(),
+                event.fee(),
+                event.remaining(),
+                event.liquidity()));
     }
 
     @Override
     public void onOrderCancelled(OrderCancelledDecoder event) {
-        orders.cancelled(event);
+        Order order = model.orderOf(event.orderId());
+        position(order).open(order.isBuy(), -event.quantity());
+        hold(order, 0);
+        order.instrument.book().remove(order.id());
+        order.remaining = 0;
+        order.status = Status.CANCELLED;
+        order.cancelReason = event.reason();
+        order.updatedMicros = event.timestamp();
+        model.end(order);
+        model.publish(new AccountEvent.Cancelled(
+                event.outputNumber(), event.timestamp(), order, event.quantity(), event.reason()));
     }
 
     @Override
@@ -97,12 +153,37 @@ final class OutputApplier implements OutputListener {
 
     @Override
     public void onOrderReplaced(OrderReplacedDecoder event) {
-        orders.replaced(event);
+        Order order = model.orderOf(event.orderId());
+        position(order).open(order.isBuy(), event.remaining() - order.remaining);
+        if (event.keptPriority() == Flag.YES) {
+            order.instrument.book().reduce(order.id(), event.remaining());
+        } else {
+            order.instrument.book().remove(order.id());
+        }
+        order.price = event.price();
+        order.stopPrice = event.stopPrice() == 0 ? order.stopPrice : event.stopPrice();
+        order.quantity = event.quantity();
+        order.remaining = event.remaining();
+        order.updatedMicros = event.timestamp();
+        hold(order, event.held());
+        model.publish(new AccountEvent.Replaced(
+                event.outputNumber(),
+                event.timestamp(),
+                order,
+                order.price,
+                order.quantity,
+                event.stopPrice(),
+                event.remaining(),
+                event.keptPriority() == Flag.YES,
+                event.automatic() == Flag.YES));
     }
 
     @Override
     public void onOrderTriggered(OrderTriggeredDecoder event) {
-        orders.triggered(event);
+        Order order = model.orderOf(event.orderId());
+        order.triggered = true;
+        order.updatedMicros = event.timestamp();
+        model.publish(new AccountEvent.Triggered(event.outputNumber(), event.timestamp(), order));
     }
 
     @Override
@@ -265,5 +346,46 @@ final class OutputApplier implements OutputListener {
 
     private ListedInstrument instrument(int id) {
         return Objects.requireNonNull(model.instruments.get(id), "an output refers to an unknown instrument");
+    }
+
+    private void publishAccepted(long sequence, Order order) {
+        model.publish(new AccountEvent.Accepted(sequence, order.createdMicros(), order));
+    }
+
+    private void settle(Order order, ExecutedDecoder event) {
+        Account account = model.accountOf(order.account);
+        Balance base = account.balanceOf(order.instrument.base());
+        Balance quote = account.balanceOf(order.instrument.quote());
+        long baseUnits = order.instrument.baseUnits(event.quantity());
+        if (order.isBuy()) {
+            long cost = event.value() + event.fee();
+            quote.held -= cost;
+            order.held -= cost;
+            hold(order, event.held());
+            base.available += baseUnits;
+        } else {
+            base.held -= baseUnits;
+            order.held -= baseUnits;
+            quote.available += event.value() - event.fee();
+        }
+        model.accountOf(0).balanceOf(order.instrument.quote()).available += event.fee();
+        if (account.block) {
+            model.firms.unallocated.add(
+                    BlockTrades.key(order.account, order.instrument.id(), order.isBuy()),
+                    event.quantity(),
+                    event.value(),
+                    event.fee());
+        }
+    }
+
+    /** Sets the amount that an order holds, and moves the difference from or to the available balance. */
+    private void hold(Order order, long amount) {
+        Asset asset = order.isBuy() ? order.instrument.quote() : order.instrument.base();
+        model.accountOf(order.account).balanceOf(asset).hold(amount - order.held);
+        order.held = amount;
+    }
+
+    private Position position(Order order) {
+        return model.accountOf(order.account).positionOf(order.instrument);
     }
 }

@@ -50,6 +50,14 @@ public final class Fields {
         value(name);
     }
 
+    /** These fields. Fails if there is none. */
+    public Fields notEmpty() {
+        if (values.isEmpty()) {
+            throw Problem.of(ErrorCode.MISSING_FIELD, "The body is empty, at least one field is needed");
+        }
+        return this;
+    }
+
     /** The value of a required field. */
     public Object value(String name) {
         Object value = values.get(name);
@@ -91,6 +99,11 @@ public final class Fields {
     /** A whole number, or {@code fallback} if the field is absent. */
     public long whole(String name, long min, long max, long fallback) {
         return has(name) ? whole(name, min, max) : fallback;
+    }
+
+    /** The parameter {@code limit} of a list: 1 to 1,000 items, and 100 if it is absent. */
+    public int pageLimit() {
+        return (int) whole("limit", 1, 1_000, 100);
     }
 
     /** A decimal number above 0 as a number of steps, 0 if the field is absent. */

@@ -2,7 +2,6 @@ package dev.bourse.gateway.rest;
 
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.users.PreferenceCalls;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -17,6 +16,9 @@ import io.vertx.ext.web.handler.BodyHandler;
  * them, and few documents at a time. Runs on the gateway's context.
  */
 final class Uploads {
+    /** The most characters of a preference, as the contract has it. */
+    private static final int MAX_PREFERENCE_LENGTH = 64 * 1024;
+
     private static final String PATH = "/v1/account/documents/:sha256";
     private static final String PREFERENCE = "/v1/preferences/:name";
     private static final int MAX_AT_A_TIME = 8;
@@ -45,8 +47,7 @@ final class Uploads {
             context.next();
         });
         // A character takes up to three bytes.
-        router.put(PREFERENCE)
-                .handler(BodyHandler.create(false).setBodyLimit(3 * PreferenceCalls.MAX_LENGTH + OTHER_BYTES));
+        router.put(PREFERENCE).handler(BodyHandler.create(false).setBodyLimit(3 * MAX_PREFERENCE_LENGTH + OTHER_BYTES));
     }
 
     private Principal authorize(Call call, RoutingContext context) {

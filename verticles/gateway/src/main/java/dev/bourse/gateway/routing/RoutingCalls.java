@@ -8,34 +8,27 @@ import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.ListedInstrument;
-import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.ParentStore;
 import dev.bourse.gateway.routing.algorithm.ParentInstruction;
 import dev.bourse.gateway.routing.algorithm.ParentOrder;
 import dev.bourse.gateway.routing.algorithm.ParentRequests;
 import dev.bourse.gateway.routing.venue.VenueQuotes;
-import dev.bourse.gateway.users.identity.Users;
-import dev.bourse.platform.access.Secret;
-import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.Problem;
-import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
-import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /** The calls below {@code /v1/routing}: the global book, parent orders and their decisions. */
-public final class RoutingCalls {
+final class RoutingCalls {
     private static final int MAX_PAGE = 1_000;
     private static final int MAX_DECISIONS = 100;
     private static final int CANCEL_PAGE = 32;
@@ -51,39 +44,28 @@ public final class RoutingCalls {
     private final ParentRunner runner;
     private final ParentScheduler scheduler;
 
-    /** The parts of the gateway that routing uses. */
-    public record Gateway(
-            ExchangeService exchange,
-            Users users,
-            AccountAccess accounts,
+    RoutingCalls(
+            FeatureContext gateway,
             ParentStore store,
-            Secret secret,
-            Optional<Node> node) {}
-
-    public RoutingCalls(Context context, RoutingOptions options, Gateway gateway, Clock clock, Telemetry telemetry) {
-        this.clock = clock;
+            int maxOpen,
+            Venues venues,
+            DecisionRecords records,
+            ParentRights rights,
+            ParentRunner runner,
+            ParentScheduler scheduler) {
         exchange = gateway.exchange();
         accounts = gateway.accounts();
-        store = gateway.store();
-        maxOpen = options.maxOpen();
-        AnalysisBooks books = options.web()
-                .map(web -> AnalysisBooks.ofWeb(context.owner(), web, options.timeout()))
-                .or(() -> gateway.node().map(node -> AnalysisBooks.ofCluster(node, context, options.timeout())))
-                .orElse(symbol -> Future.failedFuture("the setting routing.web is missing"));
-        OwnVenue own = new OwnVenue(exchange::model, this::execute, clock);
-        venues = new Venues(own, Map.of(VenueQuotes.BOURSE, own), books, options, clock);
-        records = new DecisionRecords(gateway.secret());
-        rights = new ParentRights(gateway.users(), accounts, exchange::model, clock);
-        runner = new ParentRunner(store, venues, records, rights::objection, clock, telemetry);
-        scheduler = new ParentScheduler(context.owner(), store, runner, exchange::isCurrent, clock, telemetry);
-        telemetry.gauge(
-                "routing.books.unavailable",
-                "markets of other venues whose last book could not be fetched",
-                venues::failing);
+        clock = gateway.clock();
+        this.store = store;
+        this.maxOpen = maxOpen;
+        this.venues = venues;
+        this.records = records;
+        this.rights = rights;
+        this.runner = runner;
+        this.scheduler = scheduler;
     }
 
-    /** Registers the handlers of these calls. */
-    public void addTo(Calls calls) {
+    void addTo(Calls calls) {
         calls.put(Call.GLOBAL_BOOK, this::book)
                 .put(Call.PLACE_PARENT, this::place)
                 .put(Call.PARENTS, this::list)
@@ -98,18 +80,6 @@ public final class RoutingCalls {
                 .put(Call.DECISIONS, this::decisions);
     }
 
-    /**
-     * Begins to run the stored orders. Call it once the users are loaded, since an order without a user is cancelled.
-     */
-    public void start() {
-        scheduler.start();
-    }
-
-    private Future<CommittedAnswer> execute(byte[] command) {
-        return exchange.submit(command)
-                .compose(answer -> exchange.reached(answer.lastOutput()).map(answer));
-    }
-
     private Future<Reply> book(Request request) {
         String symbol = instrument(request.parameters()).symbol();
         int depth = (int) request.parameters().whole("depth", 1, VenueQuotes.DEPTH, 20);
@@ -120,7 +90,8 @@ public final class RoutingCalls {
 
     /** Asks the exchange for its sequence, so that an earlier mass cancel at another gateway spares the order. */
     private Future<Reply> place(Request request) {
-        return execute(exchange.commands().tick()).compose(answer -> place(request, answer.lastOutput()));
+        return exchange.submitAndApply(exchange.commands().tick())
+                .compose(answer -> place(request, answer.lastOutput()));
     }
 
     private Future<Reply> place(Request request, long sequence) {

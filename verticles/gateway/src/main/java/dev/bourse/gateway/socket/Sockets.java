@@ -11,7 +11,6 @@ import dev.bourse.gateway.rest.Authentication;
 import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.gateway.rest.RateLimiter;
 import dev.bourse.gateway.trading.CancelOnDisconnect;
-import dev.bourse.gateway.trading.EventCalls;
 import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.gateway.users.identity.Signatures.Signed;
 import dev.bourse.platform.access.Role;
@@ -32,18 +31,17 @@ import org.jspecify.annotations.Nullable;
 public final class Sockets implements SocketServer.Service<Client> {
     private final Calls calls;
     private final ExchangeService exchange;
-    private final EventCalls events;
+    private final EventStreams events;
     private final Authentication authentication;
     private final RateLimiter rateLimiter;
     private final Clock clock;
     private final Duration loginTimeout;
-    private final EventStreams streams;
 
     /** @param loginTimeout time for a client to authenticate */
     public Sockets(
             Calls calls,
             ExchangeService exchange,
-            EventCalls events,
+            EventStreams events,
             Authentication authentication,
             RateLimiter rateLimiter,
             Clock clock,
@@ -55,7 +53,6 @@ public final class Sockets implements SocketServer.Service<Client> {
         this.rateLimiter = rateLimiter;
         this.clock = clock;
         this.loginTimeout = loginTimeout;
-        streams = events.streams();
     }
 
     /** Creates the client of a new connection. */
@@ -153,7 +150,7 @@ public final class Sockets implements SocketServer.Service<Client> {
         long after = message.whole("after", 0, Long.MAX_VALUE, exchange.model().applied());
         return events.above(account, after).map(reached -> {
             if (!client.isClosed()) {
-                client.subscribe(streams.open(account, after, client));
+                client.subscribe(events.open(account, after, client));
             }
             return Reply.ok(new JsonObject().put("after", after));
         });

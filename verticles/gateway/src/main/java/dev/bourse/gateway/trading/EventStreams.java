@@ -6,6 +6,10 @@ import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.EventRing;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
  */
 public final class EventStreams {
 
+    private final ExchangeService exchange;
     private final AccountAccess accounts;
     private final Map<Account, Set<EventStream>> streams = new HashMap<>();
 
@@ -36,7 +41,8 @@ public final class EventStreams {
         void fellBehind(long sequence);
     }
 
-    public EventStreams(ExchangeService exchange, AccountAccess accounts) {
+    EventStreams(ExchangeService exchange, AccountAccess accounts) {
+        this.exchange = exchange;
 
         this.accounts = accounts;
         exchange.listen(this::onEvent);
@@ -52,6 +58,53 @@ public final class EventStreams {
         // A connection can end while the streams are iterated.
         streams.computeIfAbsent(account, added -> new CopyOnWriteArraySet<>()).add(stream);
         return stream;
+    }
+
+    /** The caller's own account or firm. A stream leaves out the events that the caller may not read. */
+    public Account account(Principal principal) {
+        return accounts.account(accounts.home(principal));
+    }
+
+    /** See {@link AccountAccess#timerOwner}. */
+    public int timerOwner(Principal principal) {
+        return accounts.timerOwner(principal);
+    }
+
+    /** The account that a subscription names, otherwise the caller's own account or firm. */
+    public Account account(Principal principal, Fields subscription) {
+        return subscription.has("account") ? accounts.read(principal, subscription) : account(principal);
+    }
+
+    /**
+     * Waits until the model has reached a sequence. Rejects a sequence whose next events were deleted, or that the
+     * exchange has not reached yet. A client would miss events after such a sequence.
+     */
+    public Future<Void> above(Account account, long after) {
+        return reached(after).map(reached -> {
+            if (after < account.forgotten()) {
+                throw Problem.of(
+                                ErrorCode.NO_LONGER_KEPT,
+                                "Events up to " + account.forgotten() + " are no longer stored. Continue after them")
+                        .field("after");
+            }
+            return null;
+        });
+    }
+
+    /** Waits until the model has reached a sequence. Rejects one that the exchange has not reached yet. */
+    Future<Void> reached(long after) {
+        return exchange.model().applied() >= after
+                ? exchange.caughtUp()
+                : exchange.submit(exchange.commands().tick()).compose(answer -> {
+                    if (after > answer.lastOutput()) {
+                        throw Problem.of(
+                                        ErrorCode.SEQUENCE_AHEAD,
+                                        "Sequence %d has not been reached yet, the newest is %d"
+                                                .formatted(after, answer.lastOutput()))
+                                .field("after");
+                    }
+                    return exchange.reached(after);
+                });
     }
 
     private void onEvent(AccountEvent event) {

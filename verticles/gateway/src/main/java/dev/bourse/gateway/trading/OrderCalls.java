@@ -1,5 +1,6 @@
 package dev.bourse.gateway.trading;
 
+import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
@@ -10,7 +11,9 @@ import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.CommandBatches;
 import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.PreparedCommand;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.OrderDocuments;
 import dev.bourse.gateway.model.ListedInstrument;
@@ -27,29 +30,28 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Places, changes and cancels orders of the caller's accounts. What an answer contains is committed. */
-public final class OrderCalls {
+final class OrderCalls {
     private final ExchangeService exchange;
     private final AccountAccess accounts;
+    private final Consumer<Principal> rateLimit;
 
-    /** A command for the exchange, and how its answer becomes the reply. */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    public record Prepared(byte[] command, Function<CommittedAnswer, Future<Reply>> reply) {}
-
-    public OrderCalls(ExchangeService exchange, AccountAccess accounts) {
+    /** @param rateLimit counts a command of a batch, and throws if there are too many */
+    OrderCalls(ExchangeService exchange, AccountAccess accounts, Consumer<Principal> rateLimit) {
+        this.rateLimit = rateLimit;
         this.exchange = exchange;
         this.accounts = accounts;
     }
 
-    /** Registers the handlers of these calls. The rate limit counts the commands of a batch. */
-    public void addTo(Calls calls, Consumer<Principal> rateLimit) {
+    /** Registers the handlers of these calls. */
+    void addTo(Calls calls) {
         calls.put(Call.PLACE_ORDER, request -> execute(place(request, request.body())))
-                .put(Call.ORDER_BATCH, new OrderBatches(exchange, this, rateLimit)::answer)
+                .put(Call.ORDER_BATCH, this::batch)
                 .put(Call.PREVIEW_ORDER, this::preview)
                 .put(Call.CANCEL_AFTER, this::cancelAfter)
                 .put(
@@ -64,7 +66,7 @@ public final class OrderCalls {
                                 .cancelAll(accounts.named(request, Fields.ABSENT, FirmRight.CANCEL))));
     }
 
-    private Future<Reply> execute(Prepared prepared) {
+    private Future<Reply> execute(PreparedCommand prepared) {
         return exchange.submit(prepared.command()).compose(prepared.reply());
     }
 
@@ -91,11 +93,11 @@ public final class OrderCalls {
                 });
     }
 
-    Prepared place(Request request, Fields body) {
+    private PreparedCommand place(Request request, Fields body) {
         int account = accounts.named(request, body, FirmRight.TRADE);
         ListedInstrument instrument = instrument(body);
         NewOrder order = OrderReader.read(body, instrument, request.connectionId());
-        return new Prepared(exchange.commands().place(account, order), answer -> {
+        return new PreparedCommand(exchange.commands().place(account, order), answer -> {
             boolean duplicate = CommandOutcome.of(answer, 0)
                     .rejection()
                     .filter(reason -> reason == RejectReason.DUPLICATE_CLIENT_ORDER_ID)
@@ -138,7 +140,7 @@ public final class OrderCalls {
     }
 
     /** The answer comes from the read model, which also has earlier executions of the order. */
-    Prepared replace(Request request, Fields parameters, Fields body) {
+    private PreparedCommand replace(Request request, Fields parameters, Fields body) {
         int account = accounts.named(request, parameters, FirmRight.TRADE);
         Order order = accounts.order(account, OrderReference.of(parameters, "id"));
         Step tick = order.instrument().tick();
@@ -149,17 +151,17 @@ public final class OrderCalls {
                         body.steps("price", tick),
                         body.steps("quantity", order.instrument().lot()),
                         body.steps("stopPrice", tick));
-        return new Prepared(command, answer -> {
+        return new PreparedCommand(command, answer -> {
             throwIfRejected(CommandOutcome.of(answer, order.id()), order.instrument(), order.side() == Side.BUY);
             return fromModel(order.id(), answer).map(Reply::ok);
         });
     }
 
     /** Does not wait for the read model, because a cancellation is final. */
-    Prepared cancel(Request request, Fields parameters) {
+    private PreparedCommand cancel(Request request, Fields parameters) {
         int account = accounts.named(request, parameters, FirmRight.CANCEL);
         OrderReference name = OrderReference.of(parameters, "id");
-        return new Prepared(exchange.commands().cancel(account, name), answer -> {
+        return new PreparedCommand(exchange.commands().cancel(account, name), answer -> {
             CommandOutcome outcome = CommandOutcome.of(answer, name.id());
             throwIfRejected(outcome);
             Optional<ListedInstrument> instrument = exchange.model().instrument(outcome.instrumentId());
@@ -207,5 +209,33 @@ public final class OrderCalls {
         if (outcome.rejection().isPresent()) {
             throw Rejections.problem(outcome.rejection().get());
         }
+    }
+
+    /** A batch is one entry of the log. Each command has the result that its single call would have. */
+    private Future<Reply> batch(Request request) {
+        List<Fields> commands = request.body().list("commands", ExchangeClient.MAX_TOGETHER, command -> command);
+        if (commands.stream().anyMatch(command -> command.all().size() != 1)) {
+            throw request.body().invalid("commands", "one of place, replace and cancel in each command");
+        }
+        // The call itself has counted for the first command.
+        commands.stream().skip(1).forEach(command -> rateLimit.accept(request.principal()));
+        boolean needsModel = commands.stream().anyMatch(command -> command.has("replace"));
+        return needsModel
+                ? exchange.caughtUp().compose(caughtUp -> execute(request, commands))
+                : execute(request, commands);
+    }
+
+    private Future<Reply> execute(Request request, List<Fields> commands) {
+        return CommandBatches.execute(exchange, commands, command -> prepare(request, command), "order");
+    }
+
+    private PreparedCommand prepare(Request request, Fields command) {
+        if (command.has("replace")) {
+            Fields change = command.fields("replace");
+            return replace(request, change, change);
+        }
+        return command.has("place")
+                ? place(request, command.fields("place"))
+                : cancel(request, command.fields("cancel"));
     }
 }

@@ -5,7 +5,6 @@ import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.json.OrderDocuments;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
@@ -21,18 +20,16 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Answers queries from the read model. Lists are returned in pages. The work for a page is limited, so a page can be
- * short or empty although more pages follow.
+ * Answers the queries of a trader from the read model. Lists are returned in pages. The work for a page is limited, so
+ * a page can be short or empty although more pages follow.
  */
-public final class ReadCalls {
-    private static final int MAX_LIMIT = 1_000;
-    private static final int DEFAULT_LIMIT = 100;
+final class ReadCalls {
     /** Maximum number of orders or events that are checked for a page. */
     private static final int MAX_CHECKED = 10_000;
 
     private final ExchangeService exchange;
     private final AccountAccess accounts;
-    private final EventCalls events;
+    private final EventStreams events;
 
     /** The orders of a list. */
     private enum OrderFilter {
@@ -41,27 +38,21 @@ public final class ReadCalls {
         ALL
     }
 
-    public ReadCalls(ExchangeService exchange, AccountAccess accounts, EventCalls events) {
+    ReadCalls(ExchangeService exchange, AccountAccess accounts, EventStreams events) {
         this.exchange = exchange;
         this.accounts = accounts;
         this.events = events;
     }
 
-    /** Registers the handlers of these calls. */
-    public void addTo(Calls calls) {
+    void addTo(Calls calls) {
         calls.put(Call.ORDER, request -> exchange.caughtUp().map(caughtUp -> order(request)))
                 .put(Call.ORDERS, request -> exchange.caughtUp().map(caughtUp -> orders(request)))
                 .put(
                         Call.EXECUTIONS,
                         request -> events.reached(request.parameters().whole("after", 0, Long.MAX_VALUE, 0))
                                 .map(caughtUp -> executions(request)))
-                .put(
-                        Call.ACCOUNT,
-                        request -> exchange.caughtUp()
-                                .map(caughtUp -> Reply.ok(Documents.account(account(request), exchange.model()))))
-                .put(Call.POSITIONS, request -> exchange.caughtUp().map(caughtUp -> positions(request)))
-                .put(Call.INSTRUMENTS, request -> Future.succeededFuture(instruments()))
-                .put(Call.ASSETS, request -> Future.succeededFuture(assets()));
+                .put(Call.EVENTS, this::events)
+                .put(Call.POSITIONS, request -> exchange.caughtUp().map(caughtUp -> positions(request)));
     }
 
     private Reply order(Request request) {
@@ -76,7 +67,7 @@ public final class ReadCalls {
         String symbol = symbol(parameters);
         OrderFilter filter = parameters.choice("status", List.of(OrderFilter.values()), OrderFilter.OPEN);
         long after = parameters.whole("after", 0, Long.MAX_VALUE, 0);
-        int limit = limit(parameters);
+        int limit = parameters.pageLimit();
         Iterator<Order> orders =
                 (filter == OrderFilter.OPEN ? account.openOrders(after) : account.orders(after)).iterator();
         JsonArray found = new JsonArray();
@@ -108,7 +99,7 @@ public final class ReadCalls {
         if (wanted.startMicros() >= wanted.endMicros()) {
             throw parameters.invalid("endTime", "a time after startTime");
         }
-        int limit = limit(parameters);
+        int limit = parameters.pageLimit();
         EventRing ring = account.events();
         int position = ring.firstAfter(parameters.whole("after", 0, Long.MAX_VALUE, 0));
         JsonArray found = new JsonArray();
@@ -129,24 +120,34 @@ public final class ReadCalls {
         return Reply.ok(position < ring.size() ? page.put("next", String.valueOf(last)) : page);
     }
 
+    /** The events that a WebSocket client would get. */
+    private Future<Reply> events(Request request) {
+        Fields parameters = request.parameters();
+        Account account = accounts.read(request.principal(), parameters);
+        long after = parameters.whole("after", 0, Long.MAX_VALUE, account.forgotten());
+        int limit = parameters.pageLimit();
+        return events.above(account, after).map(reached -> {
+            EventRing ring = account.events();
+            int first = ring.firstAfter(after);
+            int end = Math.min(ring.size(), first + limit);
+            JsonArray found = new JsonArray();
+            for (int position = first; position < end; position++) {
+                found.add(OrderDocuments.event(ring.get(position)));
+            }
+            JsonObject page = new JsonObject()
+                    .put("events", found)
+                    .put("forgotten", account.forgotten())
+                    .put("sequence", exchange.model().applied());
+            return Reply.ok(
+                    end < ring.size()
+                            ? page.put("next", String.valueOf(ring.get(end - 1).sequence()))
+                            : page);
+        });
+    }
+
     private Reply positions(Request request) {
         return Reply.ok(
                 PositionDocuments.of(accounts.readSingle(request.principal(), request.parameters()), exchange.model()));
-    }
-
-    private Reply instruments() {
-        JsonArray instruments = new JsonArray();
-        exchange.model().instruments().forEach(instrument -> instruments.add(Documents.instrument(instrument)));
-        return Reply.ok(new JsonObject().put("instruments", instruments));
-    }
-
-    private Reply assets() {
-        JsonArray assets = new JsonArray();
-        exchange.model()
-                .assets()
-                .forEach(asset -> assets.add(
-                        new JsonObject().put("symbol", asset.symbol()).put("decimals", asset.decimals())));
-        return Reply.ok(new JsonObject().put("assets", assets));
     }
 
     private Account account(Request request) {
@@ -158,10 +159,6 @@ public final class ReadCalls {
         return parameters.has("symbol")
                 ? exchange.model().listed(parameters.text("symbol", 16)).symbol()
                 : "";
-    }
-
-    public static int limit(Fields parameters) {
-        return (int) parameters.whole("limit", 1, MAX_LIMIT, DEFAULT_LIMIT);
     }
 
     private record ExecutionFilter(String symbol, long orderId, long startMicros, long endMicros) {

@@ -24,7 +24,7 @@ import java.util.Map;
  * Creates a user with a verified account and play money, for people who try the exchange on their own machine. It makes
  * the same calls as a trader and an operator, so the audit log has them, too.
  */
-public final class DemoCalls {
+final class DemoCalls {
     private static final String MONEY = "100000.00";
     private static final double PER_SECOND = 0.2;
     private static final int BURST = 10;
@@ -43,7 +43,7 @@ public final class DemoCalls {
     private final TokenBuckets<Address> rateLimit = new TokenBuckets<>(PER_SECOND, BURST, REMEMBERED);
 
     /** @param enabled {@code gateway.demo} */
-    public DemoCalls(
+    DemoCalls(
             boolean enabled,
             Calls calls,
             UserChanges changes,
@@ -60,8 +60,7 @@ public final class DemoCalls {
         this.clock = clock;
     }
 
-    /** Registers the handler of the call. */
-    public void addTo() {
+    void addTo() {
         calls.put(Call.DEMO, this::begin);
     }
 

@@ -7,6 +7,7 @@ import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.SessionStore;
 import dev.bourse.gateway.users.identity.LoginGuard;
 import dev.bourse.gateway.users.identity.Password;
+import dev.bourse.gateway.users.identity.RandomIds;
 import dev.bourse.gateway.users.identity.SessionState;
 import dev.bourse.gateway.users.identity.Sessions;
 import dev.bourse.gateway.users.identity.User;
@@ -21,13 +22,11 @@ import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.security.SecureRandom;
-import java.util.Base64;
 import java.util.regex.Pattern;
 
 /** Registration, login, and password changes of users. */
-public final class IdentityCalls {
+final class IdentityCalls {
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{2,31}");
-    private static final int ID_BYTES = 16;
     private static final int MAX_REMEMBERED = 100_000;
 
     private final Users users;
@@ -37,21 +36,11 @@ public final class IdentityCalls {
     private final Passwords passwords;
     private final SecureRandom random;
     private final Clock clock;
-    private final Terms terms;
+    private final IdentityOptions options;
     private final TokenBuckets<Address> attempts;
     private final LoginGuard guard = new LoginGuard(MAX_REMEMBERED);
 
-    /**
-     * Rules of registration and login.
-     *
-     * @param registration whether people can register as traders
-     * @param maxUnverified maximum number of registered users that are not verified yet
-     * @param attemptsPerSecond passwords that an address may try per second
-     * @param attempts passwords that an address may try in a burst
-     */
-    public record Terms(boolean registration, int maxUnverified, double attemptsPerSecond, int attempts) {}
-
-    public IdentityCalls(
+    IdentityCalls(
             Users users,
             UserChanges changes,
             Sessions sessions,
@@ -59,7 +48,7 @@ public final class IdentityCalls {
             Passwords passwords,
             SecureRandom random,
             Clock clock,
-            Terms terms) {
+            IdentityOptions options) {
         this.users = users;
         this.changes = changes;
         this.sessions = sessions;
@@ -67,12 +56,12 @@ public final class IdentityCalls {
         this.passwords = passwords;
         this.random = random;
         this.clock = clock;
-        this.terms = terms;
-        attempts = new TokenBuckets<>(terms.attemptsPerSecond(), terms.attempts(), MAX_REMEMBERED);
+        this.options = options;
+        double perSecond = options.passwords().attemptsPerSecond();
+        attempts = new TokenBuckets<>(perSecond, (int) Math.max(1, 10 * perSecond), MAX_REMEMBERED);
     }
 
-    /** Registers the handlers of these calls. */
-    public void addTo(Calls calls) {
+    void addTo(Calls calls) {
         calls.putIndependent(Call.REGISTER, this::register)
                 .putIndependent(Call.LOG_IN, this::logIn)
                 .putIndependent(Call.REFRESH, this::refresh)
@@ -82,7 +71,7 @@ public final class IdentityCalls {
     }
 
     private Future<Reply> register(Request request) {
-        if (!terms.registration()) {
+        if (!options.registration().open()) {
             throw Problem.of(
                     ErrorCode.REGISTRATION_CLOSED, "Registration is closed. Only an operator can create users");
         }
@@ -90,7 +79,7 @@ public final class IdentityCalls {
         Fields body = request.body();
         String name = newName(body, users);
         String password = newPassword(body, "password");
-        if (users.registered() >= terms.maxUnverified()) {
+        if (users.registered() >= options.registration().maxUnverified()) {
             throw Problem.of(
                             ErrorCode.TOO_MANY_USERS, "Too many registered users are not verified yet. Try again later")
                     .retryAfter(3_600);
@@ -198,13 +187,6 @@ public final class IdentityCalls {
         return password;
     }
 
-    /** A random id that cannot be guessed. */
-    public static String id(SecureRandom random) {
-        byte[] bytes = new byte[ID_BYTES];
-        random.nextBytes(bytes);
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-    }
-
     private void admit(Address address) {
         rejectIfEarly(attempts.take(address.counted(), clock.nanos()) / 1_000_000);
     }
@@ -222,7 +204,7 @@ public final class IdentityCalls {
 
     /** Starts a session of an authenticated user, and returns its tokens. */
     JsonObject begin(String user) {
-        return tokens(user, sessions.begin(user, id(random), clock.millis()));
+        return tokens(user, sessions.begin(user, RandomIds.next(random), clock.millis()));
     }
 
     private JsonObject tokens(String user, Sessions.Tokens tokens) {

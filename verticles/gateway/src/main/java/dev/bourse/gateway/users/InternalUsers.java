@@ -2,6 +2,7 @@ package dev.bourse.gateway.users;
 
 import dev.bourse.gateway.access.Scope;
 import dev.bourse.gateway.users.identity.Key;
+import dev.bourse.gateway.users.identity.RandomIds;
 import dev.bourse.gateway.users.identity.Signatures;
 import dev.bourse.gateway.users.identity.User;
 import dev.bourse.gateway.users.identity.Users;
@@ -68,7 +69,7 @@ public final class InternalUsers {
                         return Future.succeededFuture(
                                 existing.credentials().keys().getFirst().id());
                     }
-                    Key key = new Key(IdentityCalls.id(random), LABEL, clock.millis(), SCOPES, List.of(), 0);
+                    Key key = new Key(RandomIds.next(random), LABEL, clock.millis(), SCOPES, List.of(), 0);
                     return changes.change(user, newest -> newest.withKey(key)).map(added -> key.id());
                 })
                 .map(key -> new Credentials(user, key, signatures.secretOf(key)));

@@ -7,6 +7,7 @@ import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.users.identity.Key;
+import dev.bourse.gateway.users.identity.RandomIds;
 import dev.bourse.gateway.users.identity.Signatures;
 import dev.bourse.gateway.users.identity.User;
 import dev.bourse.gateway.users.identity.Users;
@@ -25,7 +26,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Creates, lists and revokes the API keys of a user. The secret of a key is returned once, and never stored. */
-public final class KeyCalls {
+final class KeyCalls {
     private static final int MAX_NETWORKS = 20;
     /** The end of the year 9999, in microseconds since 1970 UTC. */
     private static final long MAX_EXPIRE_TIME = 253_402_300_799_000_000L;
@@ -36,7 +37,7 @@ public final class KeyCalls {
     private final SecureRandom random;
     private final Clock clock;
 
-    public KeyCalls(Users users, UserChanges changes, Signatures signatures, SecureRandom random, Clock clock) {
+    KeyCalls(Users users, UserChanges changes, Signatures signatures, SecureRandom random, Clock clock) {
         this.users = users;
         this.changes = changes;
         this.signatures = signatures;
@@ -44,8 +45,7 @@ public final class KeyCalls {
         this.clock = clock;
     }
 
-    /** Registers the handlers of these calls. */
-    public void addTo(Calls calls) {
+    void addTo(Calls calls) {
         calls.putIndependent(Call.CREATE_KEY, this::createKey)
                 .putIndependent(Call.KEYS, this::keys)
                 .putIndependent(Call.REVOKE_KEY, this::revokeKey);
@@ -60,7 +60,7 @@ public final class KeyCalls {
         }
         long now = clock.millis();
         Key key = new Key(
-                IdentityCalls.id(random),
+                RandomIds.next(random),
                 body.text("label", 64, ""),
                 now,
                 scopes(body, user),

@@ -11,7 +11,7 @@ import java.security.SecureRandom;
 import java.util.concurrent.Callable;
 
 /** Hashes passwords on worker threads. The number of passwords that wait is limited. Runs on the gateway's context. */
-public final class Passwords {
+final class Passwords {
     private final WorkerExecutor workers;
     private final SecureRandom random;
     private final Password.Cost cost;
@@ -20,8 +20,7 @@ public final class Passwords {
     private int waiting;
 
     /** @param maxWaiting maximum number of passwords that are hashed or wait to be hashed */
-    public Passwords(
-            WorkerExecutor workers, SecureRandom random, Password.Cost cost, int maxWaiting, Telemetry telemetry) {
+    Passwords(WorkerExecutor workers, SecureRandom random, Password.Cost cost, int maxWaiting, Telemetry telemetry) {
         this.workers = workers;
         this.random = random;
         this.cost = cost;

@@ -17,10 +17,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
 /** Keeps documents for the page of a user, such as layouts, drawings and alerts. Only that user can read them. */
-public final class PreferenceCalls {
-    /** Maximum number of characters of a document. */
-    public static final int MAX_LENGTH = 64 * 1024;
-
+final class PreferenceCalls {
     private static final int MAX_NAME_LENGTH = 64;
     private static final double PER_SECOND = 5;
     private static final int BURST = 100;
@@ -31,14 +28,13 @@ public final class PreferenceCalls {
     private final Clock clock;
     private final TokenBuckets<String> rates = new TokenBuckets<>(PER_SECOND, BURST, REMEMBERED);
 
-    public PreferenceCalls(PreferenceStore store, Users users, Clock clock) {
+    PreferenceCalls(PreferenceStore store, Users users, Clock clock) {
         this.store = store;
         this.users = users;
         this.clock = clock;
     }
 
-    /** Registers the handlers of these calls. */
-    public void addTo(Calls calls) {
+    void addTo(Calls calls) {
         calls.putIndependent(Call.PREFERENCES, this::names)
                 .putIndependent(Call.PREFERENCE, this::read)
                 .putIndependent(Call.SAVE_PREFERENCE, this::save)

@@ -14,14 +14,14 @@ import java.util.function.Predicate;
  * @param verified users whose account was verified
  * @param expired users who were not verified in time
  */
-public record Registrations(List<User> verified, List<User> expired) {
+record Registrations(List<User> verified, List<User> expired) {
     /**
      * Compares the registered users with the exchange.
      *
      * @param verification the state of an account by its number
      * @param deadlineMillis registrations before this time have expired
      */
-    public static Registrations review(Users users, IntFunction<Kyc> verification, long deadlineMillis) {
+    static Registrations review(Users users, IntFunction<Kyc> verification, long deadlineMillis) {
         Predicate<User> isVerified = user -> user.claim()
                 .map(claim -> verification.apply(claim.account()))
                 .filter(kyc -> kyc == Kyc.VERIFIED || kyc == Kyc.SUSPENDED)

@@ -5,6 +5,7 @@ import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.users.identity.FirmMembership;
+import dev.bourse.gateway.users.identity.RandomIds;
 import dev.bourse.gateway.users.identity.Sessions;
 import dev.bourse.gateway.users.identity.User;
 import dev.bourse.gateway.users.identity.Users;
@@ -22,7 +23,7 @@ import java.util.Locale;
 import java.util.function.BiFunction;
 
 /** Manages users for operators. Each change takes effect at once, also on open connections. */
-public final class UserCalls {
+final class UserCalls {
     private static final List<Role> ROLES = List.of(Role.TRADER, Role.OPERATOR, Role.AUDITOR);
 
     private final Users users;
@@ -34,7 +35,7 @@ public final class UserCalls {
     private final int maxUsers;
 
     /** @param maxUsers maximum number of users, without registered ones that are not verified yet */
-    public UserCalls(
+    UserCalls(
             Users users,
             UserChanges changes,
             Sessions sessions,
@@ -51,8 +52,7 @@ public final class UserCalls {
         this.maxUsers = maxUsers;
     }
 
-    /** Registers the handlers of these calls. */
-    public void addTo(Calls calls) {
+    void addTo(Calls calls) {
         calls.putIndependent(Call.CREATE_USER, this::create)
                 .putIndependent(Call.USERS, this::list)
                 .putIndependent(Call.USER, request -> Future.succeededFuture(Reply.ok(details(requestedUser(request)))))
@@ -75,7 +75,7 @@ public final class UserCalls {
     }
 
     /** Creates a member of a firm with the name and the password in a body. */
-    public Future<User> createMember(Fields body, FirmMembership membership) {
+    Future<User> createMember(Fields body, FirmMembership membership) {
         return create(body, (name, hash) -> User.member(name, clock.millis(), hash, membership));
     }
 
@@ -149,7 +149,7 @@ public final class UserCalls {
         Fields body = request.body();
         User user = requestedUser(request);
         boolean generated = !body.has("newPassword");
-        String password = generated ? IdentityCalls.id(random) : IdentityCalls.newPassword(body, "newPassword");
+        String password = generated ? RandomIds.next(random) : IdentityCalls.newPassword(body, "newPassword");
         boolean keepKeys = body.has("keepKeys") && body.flag("keepKeys");
         return passwords
                 .hash(password)

@@ -11,14 +11,14 @@ import dev.bourse.platform.time.Clock;
  * Applies changes of users to their sessions and connections, also changes by other gateways. Sessions end when the
  * password changes. Connections are closed when their session or key ends.
  */
-public final class UserChangeListener implements UserStore.Listener {
+final class UserChangeListener implements UserStore.Listener {
     private final Users users;
     private final Sessions sessions;
     private final Clock clock;
     private final Runnable closeUnauthenticated;
 
     /** @param closeUnauthenticated closes the connections whose session or key has ended */
-    public UserChangeListener(Users users, Sessions sessions, Clock clock, Runnable closeUnauthenticated) {
+    UserChangeListener(Users users, Sessions sessions, Clock clock, Runnable closeUnauthenticated) {
         this.users = users;
         this.sessions = sessions;
         this.clock = clock;

@@ -18,8 +18,8 @@ public record KillDrill(
         long number,
         ProcessReport.Self victim,
         String user,
-        Tally before,
-        @Nullable Tally target,
+        StreamPositions before,
+        @Nullable StreamPositions target,
         KillOutcome outcome) {
     /** Longest wait for the restart, and then for the readers. */
     static final long PATIENCE_MICROS = TimeUnit.MINUTES.toMicros(2);
@@ -31,7 +31,7 @@ public record KillDrill(
                 number,
                 victim,
                 user,
-                Tally.of(time, reports),
+                StreamPositions.of(time, reports),
                 null,
                 new KillOutcome(KillOutcome.RECOVERING, 0, List.of(), List.of(), List.of()));
     }
@@ -43,12 +43,12 @@ public record KillDrill(
 
     /** The drill after further reports, at a time in microseconds. */
     public KillDrill next(long time, List<ProcessReport> reports) {
-        Tally now = Tally.of(time, reports);
+        StreamPositions now = StreamPositions.of(time, reports);
         long waited = time - before.time();
         boolean restarted = reports.stream().anyMatch(this::replacesVictim);
         boolean recovered =
                 restarted && now.continues(before) && reports.stream().allMatch(ProcessReport::ready);
-        Tally goal = target == null && (recovered || waited >= PATIENCE_MICROS) ? now : target;
+        StreamPositions goal = target == null && (recovered || waited >= PATIENCE_MICROS) ? now : target;
         List<KillOutcome.Increase> increases = before.increases(reports);
         List<KillOutcome.StreamCount> streams = before.streams().entrySet().stream()
                 .map(stream -> count(
@@ -89,11 +89,15 @@ public record KillDrill(
 
     /** Counts each partition alone, so that one that is ahead cannot hide one that stands still. */
     private static KillOutcome.StreamCount count(
-            String stream, List<Tally.Cursor> start, Tally goal, Tally now, List<KillOutcome.Increase> increases) {
+            String stream,
+            List<StreamPositions.Cursor> start,
+            StreamPositions goal,
+            StreamPositions now,
+            List<KillOutcome.Increase> increases) {
         long sent = 0;
         long passed = 0;
         for (int partition = 0; partition < start.size(); partition++) {
-            Tally.Cursor first = start.get(partition);
+            StreamPositions.Cursor first = start.get(partition);
             long last = Math.max(first.written(), goal.at(stream, partition).written());
             // The last message before the kill counts too, since a reader must not fall behind it.
             long from = Math.max(0, Math.min(first.read(), first.written()) - 1);
@@ -101,7 +105,7 @@ public record KillDrill(
             passed += Math.clamp(now.at(stream, partition).read(), from, last) - from;
         }
         long lost = increases.stream()
-                .filter(increase -> increase.meter().equals(Tally.gaps(stream)))
+                .filter(increase -> increase.meter().equals(StreamPositions.gaps(stream)))
                 .mapToLong(KillOutcome.Increase::count)
                 .sum();
         return new KillOutcome.StreamCount(stream, sent, Math.max(0, passed - lost), lost);

@@ -30,9 +30,9 @@ public final class SystemMap {
                             LEADER,
                             ENGINE,
                             DATABASE,
-                            Tally.GATEWAY_OUTPUT,
-                            Tally.READER_OUTPUT,
-                            Tally.REPORTING),
+                            StreamPositions.GATEWAY_OUTPUT,
+                            StreamPositions.READER_OUTPUT,
+                            StreamPositions.REPORTING),
                     Arrays.stream(MeterKind.values()).flatMap(kind -> kind.meters().stream()))
             .collect(Collectors.toUnmodifiableSet());
 
@@ -41,7 +41,7 @@ public final class SystemMap {
     private record Seen(ProcessReport report, long time) {}
 
     /** @param safe whether all data of the analysis has its copies */
-    public record Drawn(
+    public record View(
             long time,
             List<ProcessRow> processes,
             List<ExchangeNode> exchange,
@@ -69,14 +69,14 @@ public final class SystemMap {
     public record RunningEngine(String engine, String version, String process) {}
 
     /** Draws the map from the answers at a time in microseconds. */
-    public Drawn draw(long time, List<ProcessReport> answers, ProcessReport.Check redis) {
+    public View draw(long time, List<ProcessReport> answers, ProcessReport.Check redis) {
         List<ProcessReport> reports = answers.stream()
                 .sorted(Comparator.comparing(report -> report.self().name()))
                 .toList();
         reports.forEach(report -> seen.put(report.self().name(), new Seen(report, time)));
         seen.values().removeIf(last -> time - last.time() > REMEMBERED_MICROS);
         ProcessReport.Analysis analysis = analysis(reports);
-        return new Drawn(
+        return new View(
                 time,
                 seen.values().stream()
                         .map(last -> row(last.report(), reports.contains(last.report())))

@@ -19,7 +19,7 @@ import io.vertx.core.net.ServerSSLOptions;
 import java.util.Optional;
 
 /** What a client of any protocol has to pass. */
-public record Entrance(
+public record ClientAdmission(
         Optional<Certificate> certificate,
         ConnectionGuard connections,
         Signatures signatures,
@@ -28,9 +28,9 @@ public record Entrance(
     /** Closes a connection whose client does not even read its logout. Heartbeats are more frequent. */
     private static final int WRITE_TIMEOUT_SECONDS = 600;
 
-    static Entrance of(
+    static ClientAdmission of(
             Vertx vertx, GatewayOptions options, Signatures signatures, Audit audit, Clock clock, Telemetry telemetry) {
-        return new Entrance(
+        return new ClientAdmission(
                 options.tls().map(files -> new Certificate(vertx, files.certificate(), files.key(), telemetry)),
                 new ConnectionGuard(options.network().connections(), clock, telemetry),
                 signatures,

@@ -1,4 +1,4 @@
-package dev.bourse.gateway;
+package dev.bourse.gateway.users;
 
 import dev.bourse.gateway.users.identity.Password;
 import dev.bourse.gateway.users.identity.Sessions;
@@ -14,6 +14,7 @@ import java.time.Duration;
  * @param registration options of the registration
  * @param maxUsers {@code gateway.max-users}: without registered users that are not verified yet
  * @param loginTimeout {@code gateway.login-timeout}: time for a WebSocket client to authenticate
+ * @param firstPassword {@code gateway.operator-password}
  */
 public record IdentityOptions(
         Sessions.Terms sessions,
@@ -21,7 +22,8 @@ public record IdentityOptions(
         PasswordOptions passwords,
         Registration registration,
         int maxUsers,
-        Duration loginTimeout) {
+        Duration loginTimeout,
+        FirstPassword firstPassword) {
 
     /**
      * The options of signed requests.
@@ -56,7 +58,10 @@ public record IdentityOptions(
      * @param local whether only clients on this machine can connect
      * @param demo default of {@code gateway.demo} if {@code local}
      */
-    static IdentityOptions from(Settings settings, boolean local, boolean demo) {
+    public static IdentityOptions from(Settings settings, boolean local, boolean demo) {
+        Password.Cost cost = new Password.Cost(
+                settings.integer("gateway.password-memory", Password.Cost.DEFAULT.memoryKib(), 64, 1_048_576),
+                settings.integer("gateway.password-passes", Password.Cost.DEFAULT.passes(), 1, 20));
         return new IdentityOptions(
                 new Sessions.Terms(
                         settings.duration("gateway.access-lifetime", "5m", "1s", "1h"),
@@ -66,15 +71,13 @@ public record IdentityOptions(
                         settings.duration("gateway.signature-window", "10s", "1s", "5m"),
                         settings.integer("gateway.max-nonces", 1_000_000, 100, 100_000_000)),
                 new PasswordOptions(
-                        new Password.Cost(
-                                settings.integer(
-                                        "gateway.password-memory", Password.Cost.DEFAULT.memoryKib(), 64, 1_048_576),
-                                settings.integer("gateway.password-passes", Password.Cost.DEFAULT.passes(), 1, 20)),
+                        cost,
                         settings.integer("gateway.max-passwords", 64, 1, 10_000),
                         settings.integer("gateway.attempts-per-minute", 60, 1, 1_000_000) / 60.0),
                 registration(settings, local, demo),
                 settings.integer("gateway.max-users", 100_000, 1, 10_000_000),
-                settings.duration("gateway.login-timeout", "10s", "100ms", "5m"));
+                settings.duration("gateway.login-timeout", "10s", "100ms", "5m"),
+                FirstPassword.from(settings, cost));
     }
 
     private static Registration registration(Settings settings, boolean local, boolean defaultDemo) {

@@ -1,9 +1,8 @@
-package dev.bourse.gateway;
+package dev.bourse.gateway.users;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.protocol.Kyc;
-import dev.bourse.gateway.users.Registrations;
 import dev.bourse.gateway.users.identity.User;
 import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.access.Role;

@@ -1,11 +1,8 @@
-package dev.bourse.gateway.trading;
+package dev.bourse.gateway.call;
 
 import dev.bourse.exchange.client.ExchangeClient;
-import dev.bourse.gateway.call.ExchangeProblems;
-import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.gateway.trading.OrderCalls.Prepared;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.problem.Problem;
@@ -26,12 +23,12 @@ public final class CommandBatches {
      * @param field the name of a successful item's reply in its result
      */
     public static Future<Reply> execute(
-            ExchangeService exchange, List<Fields> items, Function<Fields, Prepared> prepare, String field) {
+            ExchangeService exchange, List<Fields> items, Function<Fields, PreparedCommand> prepare, String field) {
         List<byte[]> sent = new ArrayList<>();
         List<Function<List<CommittedAnswer>, Future<Reply>>> replies = new ArrayList<>();
         for (Fields item : items) {
             try {
-                Prepared prepared = prepare.apply(item);
+                PreparedCommand prepared = prepare.apply(item);
                 int position = sent.size();
                 sent.add(prepared.command());
                 replies.add(answers -> prepared.reply().apply(answers.get(position)));
@@ -55,7 +52,7 @@ public final class CommandBatches {
         // After the first group, no error may say that nothing was executed.
         return exchange.submitTogether(
                         commands.subList(first, Math.min(commands.size(), first + ExchangeClient.MAX_TOGETHER)))
-                .recover(failure -> Future.failedFuture(first == 0 ? failure : ExchangeProblems.unknownOutcome()))
+                .recover(failure -> Future.failedFuture(first == 0 ? failure : ExchangeService.unknownOutcome()))
                 .compose(group -> {
                     answers.addAll(group);
                     return submit(exchange, commands, answers);

@@ -1,4 +1,4 @@
-package dev.bourse.gateway;
+package dev.bourse.gateway.users;
 
 import dev.bourse.gateway.users.identity.Password;
 import dev.bourse.platform.config.Settings;
@@ -11,7 +11,10 @@ import java.util.Optional;
  * @param given {@code gateway.operator-password}, empty for a random password
  * @param cost cost of the password's hash
  */
-record FirstPassword(Optional<String> given, Password.Cost cost) {
+public record FirstPassword(Optional<String> given, Password.Cost cost) {
+    /** The file with the random password. The operator deletes it. */
+    public static final String FILE = "operator-password";
+
     private static final String KEY = "gateway.operator-password";
 
     static FirstPassword from(Settings settings, Password.Cost cost) {

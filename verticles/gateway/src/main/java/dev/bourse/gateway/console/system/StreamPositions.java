@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param streams the position of each partition of a stream, by the stream's name
  * @param counts the counts that are not 0, by the run of their process and the meter's key
  */
-public record Tally(long time, Map<String, List<Cursor>> streams, Map<String, Long> counts) {
+public record StreamPositions(long time, Map<String, List<Cursor>> streams, Map<String, Long> counts) {
     static final String GATEWAY_OUTPUT = "gateway.model.applied";
     static final String READER_OUTPUT = "reader.output";
     static final String REPORTING = "reporting.writing";
@@ -27,7 +27,7 @@ public record Tally(long time, Map<String, List<Cursor>> streams, Map<String, Lo
     /** The last sequence at the source of a stream, and at its slowest reader. */
     public record Cursor(long written, long read) {}
 
-    static Tally of(long time, List<ProcessReport> reports) {
+    static StreamPositions of(long time, List<ProcessReport> reports) {
         Map<String, List<Cursor>> streams = new TreeMap<>();
         Map<String, Long> counts = new TreeMap<>();
         long outputs = reports.stream()
@@ -40,7 +40,9 @@ public record Tally(long time, Map<String, List<Cursor>> streams, Map<String, Lo
                 reader(meter)
                         .filter(reader -> !standsBy(reader, report))
                         .ifPresent(reader -> streams.merge(
-                                "outputs to " + reader, List.of(new Cursor(outputs, meter.value())), Tally::slower));
+                                "outputs to " + reader,
+                                List.of(new Cursor(outputs, meter.value())),
+                                StreamPositions::slower));
                 if (meter.value() > 0 && kind(meter).isPresent()) {
                     counts.put(key(report, meter), meter.value());
                 }
@@ -54,7 +56,7 @@ public record Tally(long time, Map<String, List<Cursor>> streams, Map<String, Lo
                 readers.stream()
                         .map(reader -> new Cursor(logs.get(reader.partition()).applied(), reader.applied()))
                         .toList()));
-        return new Tally(time, streams, counts);
+        return new StreamPositions(time, streams, counts);
     }
 
     /** A stream that nobody reports is at 0. */
@@ -64,7 +66,7 @@ public record Tally(long time, Map<String, List<Cursor>> streams, Map<String, Lo
     }
 
     /** Whether each source is at least as far as it was. */
-    boolean continues(Tally earlier) {
+    boolean continues(StreamPositions earlier) {
         return earlier.streams.entrySet().stream()
                 .allMatch(stream -> IntStream.range(0, stream.getValue().size())
                         .allMatch(partition -> at(stream.getKey(), partition).written()

@@ -1,9 +1,8 @@
-package dev.bourse.gateway;
+package dev.bourse.gateway.users;
 
 import dev.bourse.gateway.storage.Folder;
-import dev.bourse.gateway.users.IdentityCalls;
-import dev.bourse.gateway.users.UserChanges;
 import dev.bourse.gateway.users.identity.Password;
+import dev.bourse.gateway.users.identity.RandomIds;
 import dev.bourse.gateway.users.identity.User;
 import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.access.Role;
@@ -23,8 +22,6 @@ import org.slf4j.LoggerFactory;
 final class FirstOperator {
     private static final Logger LOG = LoggerFactory.getLogger(FirstOperator.class);
     private static final String NAME = "operator";
-    /** The file with the random password. The operator deletes it. */
-    static final String FILE = "operator-password";
 
     private FirstOperator() {}
 
@@ -47,7 +44,7 @@ final class FirstOperator {
                 .compose(hash -> changes.create(User.created(NAME, Role.OPERATOR, nowMillis, hash, false)))
                 .recover(failure -> failure instanceof Problem problem && problem.code() == ErrorCode.USER_EXISTS
                         ? vertx.executeBlocking(() -> {
-                            folder.delete(FILE);
+                            folder.delete(FirstPassword.FILE);
                             return null;
                         })
                         : Future.failedFuture(failure));
@@ -56,10 +53,11 @@ final class FirstOperator {
     private static String hash(Folder folder, SecureRandom random, FirstPassword first) throws IOException {
         byte[] salt = new byte[Password.SALT];
         random.nextBytes(salt);
-        String password = first.given().orElseGet(() -> IdentityCalls.id(random));
+        String password = first.given().orElseGet(() -> RandomIds.next(random));
         String location = "the value of the setting gateway.operator-password";
         if (first.given().isEmpty()) {
-            location = "in " + folder.write(FILE, password + "\n") + ". Log in, change it, and delete the file";
+            location = "in " + folder.write(FirstPassword.FILE, password + "\n")
+                    + ". Log in, change it, and delete the file";
         }
         LOG.info("creating the user {}, its password is {}", NAME, location);
         return Password.hash(password, salt, first.cost());

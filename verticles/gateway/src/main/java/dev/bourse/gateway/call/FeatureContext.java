@@ -1,0 +1,27 @@
+package dev.bourse.gateway.call;
+
+import dev.bourse.gateway.users.identity.Users;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+
+/**
+ * What every {@link Feature} works with. All of it belongs to one context of Vert.x, so that it needs no locks.
+ *
+ * @param exchange sends commands, and has the read model
+ * @param accounts decides which accounts a caller may use
+ */
+public record FeatureContext(
+        Context context,
+        ExchangeService exchange,
+        Users users,
+        AccountAccess accounts,
+        Audit audit,
+        Clock clock,
+        Telemetry telemetry) {
+    /** The owner of the context. */
+    public Vertx vertx() {
+        return context.owner();
+    }
+}

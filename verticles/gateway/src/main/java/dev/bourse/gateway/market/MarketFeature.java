@@ -1,0 +1,31 @@
+package dev.bourse.gateway.market;
+
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.Feature;
+import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.platform.redis.RedisLink;
+import java.util.Optional;
+
+/** What is traded and when: assets, instruments, their rules and phases, and the calendar. */
+public final class MarketFeature implements Feature {
+    private static final long COPY_INTERVAL_MILLIS = 1_000;
+
+    private final FeatureContext gateway;
+    private final Optional<RedisLink> redis;
+
+    /** @param redis gets a copy of the instruments for other programs */
+    public MarketFeature(FeatureContext gateway, Optional<RedisLink> redis) {
+        this.gateway = gateway;
+        this.redis = redis;
+    }
+
+    @Override
+    public void addTo(Calls calls) {
+        new MarketCalls(gateway.exchange()).addTo(calls);
+        new RuleCalls(gateway.exchange()).addTo(calls);
+        new CalendarCalls(gateway.exchange(), gateway.clock()).addTo(calls);
+        new BookHashCalls(gateway.exchange(), gateway.users(), gateway.clock()).addTo(calls);
+        redis.map(link -> new MarketCopy(gateway.exchange(), link))
+                .ifPresent(copy -> gateway.vertx().setPeriodic(COPY_INTERVAL_MILLIS, timer -> copy.update()));
+    }
+}

@@ -1,0 +1,171 @@
+package dev.bourse.gateway.users;
+
+import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.Feature;
+import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.port.SessionStore;
+import dev.bourse.gateway.storage.Folder;
+import dev.bourse.gateway.storage.GatewayDatabase;
+import dev.bourse.gateway.users.identity.FirmMembership;
+import dev.bourse.gateway.users.identity.Sessions;
+import dev.bourse.gateway.users.identity.Signatures;
+import dev.bourse.gateway.users.identity.User;
+import dev.bourse.gateway.users.identity.Users;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.access.Secret;
+import dev.bourse.platform.http.SessionSource;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import java.security.SecureRandom;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Users with their passwords, sessions, API keys and preferences. Runs on the gateway's context. */
+public final class UsersFeature implements Feature {
+    private static final Logger LOG = LoggerFactory.getLogger(UsersFeature.class);
+    private static final long EXPIRY_INTERVAL_MILLIS = 1_000;
+    private static final long CLEANUP_INTERVAL_MILLIS = 60_000;
+    private static final int PASSWORD_THREADS = 2;
+
+    private final FeatureContext gateway;
+    private final IdentityOptions options;
+    private final GatewayDatabase database;
+    private final SecureRandom random;
+    private final Users users;
+    private final UserChanges changes;
+    private final SessionStore sessionStore;
+    private final Sessions sessions;
+    private final Signatures signatures;
+    private final Passwords passwords;
+    private final UserCalls userCalls;
+    private final InternalUsers programs;
+
+    /** @param secret signs sessions and derives the secrets of keys */
+    public UsersFeature(
+            FeatureContext gateway,
+            IdentityOptions options,
+            GatewayDatabase database,
+            Secret secret,
+            SecureRandom random) {
+        this.gateway = gateway;
+        this.options = options;
+        this.database = database;
+        this.random = random;
+        users = gateway.users();
+        changes = new UserChanges(users, database.users());
+        sessionStore = database.sessions((session, number) -> sessions().apply(session, number));
+        sessions = new Sessions(secret, users, options.sessions(), sessionStore::add);
+        signatures = new Signatures(
+                users,
+                secret,
+                options.signatures().window(),
+                options.signatures().maxNonces(),
+                database.signatures());
+        Telemetry telemetry = gateway.telemetry();
+        passwords = new Passwords(
+                gateway.vertx().createSharedWorkerExecutor("gateway-passwords", PASSWORD_THREADS),
+                random,
+                options.passwords().cost(),
+                options.passwords().maxWaiting(),
+                telemetry);
+        userCalls = new UserCalls(users, changes, sessions, passwords, random, gateway.clock(), options.maxUsers());
+        programs = new InternalUsers(users, changes, passwords, signatures, random, gateway.clock());
+        telemetry.gauge("gateway.sessions", "sessions that have not ended", sessions::size);
+        telemetry.gauge("gateway.sessions.reused", "refresh tokens that were used twice", sessions::reused);
+        telemetry.gauge("gateway.nonces", "nonces of signed requests in memory", signatures::remembered);
+        LOG.info(
+                "services can verify access tokens with the public key {}",
+                sessions.verifying().text());
+    }
+
+    @Override
+    public void addTo(Calls calls) {
+        Clock clock = gateway.clock();
+        IdentityCalls identity =
+                new IdentityCalls(users, changes, sessions, sessionStore, passwords, random, clock, options);
+        identity.addTo(calls);
+        userCalls.addTo(calls);
+        new DemoCalls(options.registration().demo(), calls, changes, passwords, identity, random, clock).addTo();
+        new KeyCalls(users, changes, signatures, random, clock).addTo(calls);
+        new PreferenceCalls(database.preferences(), users, clock).addTo(calls);
+        gateway.vertx().setPeriodic(CLEANUP_INTERVAL_MILLIS, timer -> deleteUnverified());
+    }
+
+    /**
+     * Loads all users, and follows their changes.
+     *
+     * @param closeUnauthenticated closes the connections whose session or key has ended
+     */
+    public Future<?> follow(Runnable closeUnauthenticated) {
+        gateway.vertx()
+                .setPeriodic(
+                        EXPIRY_INTERVAL_MILLIS,
+                        timer -> sessions.expire(gateway.clock().millis()));
+        return database.users().follow(new UserChangeListener(users, sessions, gateway.clock(), closeUnauthenticated));
+    }
+
+    /** Creates the first operator if there is no user. Call it once the users are loaded. */
+    public Future<Void> createFirstOperator(Folder folder) {
+        return FirstOperator.create(
+                gateway.vertx(),
+                folder,
+                users,
+                changes,
+                random,
+                options.firstPassword(),
+                gateway.clock().millis());
+    }
+
+    public Sessions sessions() {
+        return sessions;
+    }
+
+    public Signatures signatures() {
+        return signatures;
+    }
+
+    public UserChanges changes() {
+        return changes;
+    }
+
+    /** Creates a member of a firm with the name and the password in a body. */
+    public Future<User> createMember(Fields body, FirmMembership membership) {
+        return userCalls.createMember(body, membership);
+    }
+
+    /** The credentials of a program in this process. */
+    public Future<InternalUsers.Credentials> credentials(String program, Role role) {
+        return programs.credentials(program, role);
+    }
+
+    /** The sessions that ended after the one with the given number. */
+    public SessionSource.SignedStatement ended(long after) {
+        return new SessionSource.SignedStatement(
+                sessions.verifying().text(),
+                sessions.ended(after, gateway.clock().millis()));
+    }
+
+    /** Deletes registered users that were not verified in time, so that others can register. */
+    private void deleteUnverified() {
+        if (users.registered() == 0) {
+            return;
+        }
+        gateway.exchange().caughtUp().onSuccess(caughtUp -> {
+            Registrations review = Registrations.review(
+                    users,
+                    account -> gateway.exchange()
+                            .model()
+                            .account(account)
+                            .map(Account::kyc)
+                            .orElse(Kyc.PENDING),
+                    gateway.clock().millis()
+                            - options.registration().unverifiedLifetime().toMillis());
+            review.verified().forEach(user -> changes.change(user.name(), User::permanent));
+            review.expired().forEach(changes::remove);
+        });
+    }
+}
