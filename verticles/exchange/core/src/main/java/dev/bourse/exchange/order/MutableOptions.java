@@ -46,7 +46,9 @@ public final class MutableOptions implements OrderOptions {
         if (snapshot.flag("plain order", Arrays.stream(values).allMatch(value -> value == 0))) {
             Arrays.fill(values, 0);
         } else {
-            snapshot.numbers("options", values, 0, values.length);
+            for (OrderField option : OrderField.OPTIONS) {
+                set(option, snapshot.number(option.word(), get(option)));
+            }
         }
     }
 }
