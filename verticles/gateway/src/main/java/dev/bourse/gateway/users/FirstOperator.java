@@ -2,7 +2,6 @@ package dev.bourse.gateway.users;
 
 import dev.bourse.gateway.storage.Folder;
 import dev.bourse.gateway.users.identity.Password;
-import dev.bourse.gateway.users.identity.RandomIds;
 import dev.bourse.gateway.users.identity.User;
 import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.access.Role;

@@ -7,7 +7,6 @@ import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.SessionStore;
 import dev.bourse.gateway.users.identity.LoginGuard;
 import dev.bourse.gateway.users.identity.Password;
-import dev.bourse.gateway.users.identity.RandomIds;
 import dev.bourse.gateway.users.identity.SessionState;
 import dev.bourse.gateway.users.identity.Sessions;
 import dev.bourse.gateway.users.identity.User;

@@ -2,7 +2,6 @@ package dev.bourse.gateway.users;
 
 import dev.bourse.gateway.access.Scope;
 import dev.bourse.gateway.users.identity.Key;
-import dev.bourse.gateway.users.identity.RandomIds;
 import dev.bourse.gateway.users.identity.Signatures;
 import dev.bourse.gateway.users.identity.User;
 import dev.bourse.gateway.users.identity.Users;

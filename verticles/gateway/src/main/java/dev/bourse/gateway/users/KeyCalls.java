@@ -7,7 +7,6 @@ import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.users.identity.Key;
-import dev.bourse.gateway.users.identity.RandomIds;
 import dev.bourse.gateway.users.identity.Signatures;
 import dev.bourse.gateway.users.identity.User;
 import dev.bourse.gateway.users.identity.Users;

@@ -5,7 +5,6 @@ import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.users.identity.FirmMembership;
-import dev.bourse.gateway.users.identity.RandomIds;
 import dev.bourse.gateway.users.identity.Sessions;
 import dev.bourse.gateway.users.identity.User;
 import dev.bourse.gateway.users.identity.Users;

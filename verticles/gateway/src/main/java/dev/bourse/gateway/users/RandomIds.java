@@ -1,4 +1,4 @@
-package dev.bourse.gateway.users.identity;
+package dev.bourse.gateway.users;
 
 import java.security.SecureRandom;
 import java.util.Base64;
