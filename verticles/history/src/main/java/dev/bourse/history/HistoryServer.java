@@ -41,15 +41,15 @@ final class HistoryServer {
     private static final int MAX_QUERIES = 8;
 
     private final Vertx vertx;
-    private final QueryLimits most;
+    private final QueryLimits max;
     private final QueryProcess process;
     private final Clock clock;
     private int queries;
     private long idleTimer = -1;
 
-    HistoryServer(Vertx vertx, QueryLimits most, QueryProcess process, Clock clock) {
+    HistoryServer(Vertx vertx, QueryLimits max, QueryProcess process, Clock clock) {
         this.vertx = vertx;
-        this.most = most;
+        this.max = max;
         this.process = process;
         this.clock = clock;
     }
@@ -73,8 +73,8 @@ final class HistoryServer {
         }
         Map<String, @Nullable Object> body = Objects.requireNonNull(request.body());
         String sql = String.valueOf(body.get("sql"));
-        long rows = body.get("limit") instanceof Number limit ? Math.min(limit.longValue(), most.rows()) : most.rows();
-        QueryLimits limits = new QueryLimits(most.time(), most.megabytes(), most.threads(), rows);
+        long rows = body.get("limit") instanceof Number limit ? Math.min(limit.longValue(), max.rows()) : max.rows();
+        QueryLimits limits = new QueryLimits(max.time(), max.megabytes(), max.threads(), rows);
         queries++;
         return vertx.executeBlocking(() -> Reply.ok(new JsonObject(process.query(sql, limits))))
                 .recover(failure ->

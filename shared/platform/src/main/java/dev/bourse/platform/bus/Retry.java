@@ -14,10 +14,10 @@ import java.util.function.Supplier;
  * Repeats calls after temporary failures, with the pauses of a {@link Backoff}.
  *
  * @param first the longest first pause
- * @param most the longest pause
+ * @param max the longest pause
  * @param attempts the number of attempts before a call fails
  */
-public record Retry(Duration first, Duration most, int attempts) {
+public record Retry(Duration first, Duration max, int attempts) {
     /** Makes a call. The future completes on the context of the call's own future. */
     public <T> Future<T> call(Vertx vertx, Predicate<Throwable> temporary, Supplier<Future<T>> call) {
         return call(millis -> vertx.timer(millis, TimeUnit.MILLISECONDS), temporary, call);
@@ -25,7 +25,7 @@ public record Retry(Duration first, Duration most, int attempts) {
 
     /** @param timer returns a future that completes after that many milliseconds */
     <T> Future<T> call(LongFunction<Future<Void>> timer, Predicate<Throwable> temporary, Supplier<Future<T>> call) {
-        return attempt(attempts, new Backoff(first, most, ThreadLocalRandom.current()), timer, temporary, call);
+        return attempt(attempts, new Backoff(first, max, ThreadLocalRandom.current()), timer, temporary, call);
     }
 
     private static <T> Future<T> attempt(

@@ -13,10 +13,10 @@ public final class Backoff {
     private final RandomGenerator random;
     private long nanos;
 
-    /** Starts with the delay {@code first} and grows up to {@code most}. */
-    public Backoff(Duration first, Duration most, RandomGenerator random) {
+    /** Starts with the delay {@code first} and grows up to {@code max}. */
+    public Backoff(Duration first, Duration max, RandomGenerator random) {
         firstNanos = first.toNanos();
-        maxNanos = Math.max(firstNanos, most.toNanos());
+        maxNanos = Math.max(firstNanos, max.toNanos());
         this.random = random;
         nanos = firstNanos;
     }

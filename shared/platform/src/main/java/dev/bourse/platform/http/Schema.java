@@ -302,8 +302,8 @@ public final class Schema {
     private Problem textFault(String field, String text) {
         int length = text.codePointCount(0, text.length());
         if (length < minLength || length > maxLength) {
-            String most = maxLength == Integer.MAX_VALUE ? " or more" : " to " + maxLength;
-            return invalid(field, length + " characters long", minLength + most + " characters");
+            String max = maxLength == Integer.MAX_VALUE ? " or more" : " to " + maxLength;
+            return invalid(field, length + " characters long", minLength + max + " characters");
         }
         String matching = description == null ? "a text that matches " + pattern : description;
         String form = pattern == null ? "a text without U+0000" : matching;

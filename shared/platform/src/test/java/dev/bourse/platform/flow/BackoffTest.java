@@ -17,8 +17,8 @@ class BackoffTest {
     @DisplayName("Each delay is in the upper half of twice the previous one, up to the maximum, and restarts after a"
             + " success")
     void doublesUpToItsBound() {
-        long[] most = {100, 200, 400, 800, 1_600, 1_600, 1_600};
-        for (long each : most) {
+        long[] max = {100, 200, 400, 800, 1_600, 1_600, 1_600};
+        for (long each : max) {
             assertThat(backoff.nextNanos()).isBetween(each * 500_000, each * 1_000_000);
         }
         backoff.reset();
