@@ -3,8 +3,6 @@ package dev.bourse.client;
 import dev.bourse.client.protocol.LogonEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.UUID;
 import javax.crypto.Mac;
@@ -21,11 +19,6 @@ public record ApiCredentials(String key, String secret) {
 
     private static final String ALGORITHM = "HmacSHA256";
     private static final String SHA_256_OF_NO_BODY = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
-
-    /** Signs a logon with the time of this machine. */
-    public LogonEncoder sign(LogonEncoder logon) {
-        return sign(logon, ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
-    }
 
     /** Writes the key, the time, a new nonce and their signature into a logon. The secret is never sent. */
     public LogonEncoder sign(LogonEncoder logon, long nowMicros) {

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 
 /** {@code docs/reference/metrics.md} lists every metric that the code registers. */
 class MetricsDocumentTest {
-    private static final Pattern METRIC = Pattern.compile("\\bbourse_[a-z_]+[a-z]\\b(?!\\*)");
+    /** {@code bourse_client} is the Python package. */
+    private static final Pattern METRIC = Pattern.compile("\\bbourse_(?!client\\b)[a-z_]+[a-z]\\b(?!\\*)");
 
     @Test
     void theTableMatchesTheCode() throws Exception {
