@@ -150,8 +150,11 @@ class EveryDoorIT {
 
         assertThat(schemas.getJsonObject("NewOrder").getJsonObject("properties").fieldNames())
                 .containsExactlyInAnyOrderElementsOf(fields);
-        assertThat(schemas.getJsonObject("Order").getJsonObject("properties").fieldNames())
-                .containsAll(fields);
+        for (String answer : List.of("Order", "AccountEvent")) {
+            assertThat(schemas.getJsonObject(answer).getJsonObject("properties").fieldNames())
+                    .as(answer)
+                    .containsAll(fields);
+        }
         assertThat(Stream.of(PlaceOrderEncoder.class.getMethods())
                         .map(Method::getName)
                         .filter(name -> name.endsWith("EncodingOffset"))

@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.Location;
+import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import dev.bourse.checks.Repository;
 import java.io.IOException;
 import java.io.Serializable;
@@ -55,6 +56,21 @@ class ArchitectureTest {
                         .map(type -> type.getName()))
                 .isNotEmpty()
                 .allMatch(name -> name.startsWith(ROOT + ".platform.") || name.startsWith(ROOT + ".market."));
+    }
+
+    /**
+     * A door that wrote the command itself could forget a field. Only generators of load do so, to allocate nothing.
+     */
+    @Test
+    void noDoorWritesAnOrderItself() {
+        ArchRuleDefinition.noClasses()
+                .that()
+                .resideInAnyPackage(ROOT + ".gateway..", ROOT + ".fix..", ROOT + ".standalone..")
+                .should()
+                .accessClassesThat()
+                .haveNameMatching(ROOT + ".exchange.protocol.PlaceOrder(WithOptions)?Encoder")
+                .because("every door fills a NewOrder, which writes the command")
+                .check(CLASSES);
     }
 
     @Test

@@ -23,7 +23,7 @@ class KillDrillTest {
 
         assertThat(List.of(dead, behind)).allMatch(KillDrill::recovering);
         assertThat(done.outcome())
-                .isEqualTo(new KillOutcome("nothing-lost", 2_000, batches(20, 20, 0), List.of(), List.of()));
+                .isEqualTo(new KillOutcome("nothing-lost", 2_000_000, batches(20, 20, 0), List.of(), List.of()));
     }
 
     @Test
