@@ -9,6 +9,9 @@
   <packaging>pom</packaging>
   <name>Bourse</name>
   <description>An exchange and real-time market analysis platform</description>
+  <licenses>
+    <license><name>Apache-2.0</name></license>
+  </licenses>
 
   <modules>
     <module>shared/market</module>
@@ -38,6 +41,7 @@
     <module>tools/cli</module>
     <module>tools/chaos</module>
     <module>tools/bench</module>
+    <module>tools/release</module>
     <module>tools/checks</module>
   </modules>
 
@@ -101,6 +105,9 @@
     <enforcer-plugin.version>3.7.0</enforcer-plugin.version>
     <spotless-plugin.version>3.11.0</spotless-plugin.version>
     <checkstyle-plugin.version>3.6.0</checkstyle-plugin.version>
+    <assembly-plugin.version>3.8.0</assembly-plugin.version>
+    <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
+    <jib.version>0.28.1</jib.version>
     <jacoco.version>0.8.15</jacoco.version>
 
     <!-- What the running system needs of the JDK's internals; the fat jars' manifests say the same. -->
@@ -167,6 +174,7 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-chaos</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-chaos-venues</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-bench</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-release</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>${hazelcast.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>

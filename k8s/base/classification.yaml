@@ -49,7 +49,9 @@ spec:
               app.kubernetes.io/component: classification
       containers:
         - name: classification
-          image: bourse-classification:0.1.0
+          image: bourse:0.1.0
+          args: [start, classification]
+          workingDir: /tmp
           imagePullPolicy: IfNotPresent
           envFrom:
             - configMapRef:

@@ -49,7 +49,9 @@ spec:
               app.kubernetes.io/component: data
       containers:
         - name: data
-          image: bourse-data:0.1.0
+          image: bourse:0.1.0
+          args: [start, data]
+          workingDir: /tmp
           imagePullPolicy: IfNotPresent
           envFrom:
             - configMapRef:

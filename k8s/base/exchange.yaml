@@ -53,7 +53,9 @@ spec:
               app.kubernetes.io/component: exchange
       containers:
         - name: exchange
-          image: bourse-exchange:0.1.0
+          image: bourse:0.1.0
+          args: [start, exchange]
+          workingDir: /tmp
           imagePullPolicy: IfNotPresent
           envFrom:
             - configMapRef:

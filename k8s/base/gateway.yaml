@@ -54,7 +54,9 @@ spec:
               app.kubernetes.io/component: gateway
       containers:
         - name: gateway
-          image: bourse-gateway:0.1.0
+          image: bourse:0.1.0
+          args: [start, gateway]
+          workingDir: /tmp
           imagePullPolicy: IfNotPresent
           envFrom:
             - configMapRef:

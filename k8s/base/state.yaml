@@ -49,7 +49,9 @@ spec:
               app.kubernetes.io/component: state
       containers:
         - name: state
-          image: bourse-state:0.1.0
+          image: bourse:0.1.0
+          args: [start, state]
+          workingDir: /tmp
           imagePullPolicy: IfNotPresent
           envFrom:
             - configMapRef:

@@ -50,7 +50,9 @@ spec:
               app.kubernetes.io/component: web
       containers:
         - name: web
-          image: bourse-web:0.1.0
+          image: bourse:0.1.0
+          args: [start, web]
+          workingDir: /tmp
           imagePullPolicy: IfNotPresent
           envFrom:
             - configMapRef:

@@ -39,11 +39,24 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
+      <artifactId>bourse-platform</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
       <artifactId>bourse-servers</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-programs</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-release</artifactId>
+      <exclusions>
+        <exclusion><groupId>com.google.cloud.tools</groupId><artifactId>jib-core</artifactId></exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>

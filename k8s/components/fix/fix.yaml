@@ -54,7 +54,9 @@ spec:
               app.kubernetes.io/component: fix
       containers:
         - name: fix
-          image: bourse-fix:0.1.0
+          image: bourse:0.1.0
+          args: [start, fix]
+          workingDir: /tmp
           imagePullPolicy: IfNotPresent
           envFrom:
             - configMapRef:

@@ -48,7 +48,9 @@ spec:
               app.kubernetes.io/component: history
       containers:
         - name: history
-          image: bourse-history:0.1.0
+          image: bourse:0.1.0
+          args: [start, history]
+          workingDir: /tmp
           imagePullPolicy: IfNotPresent
           envFrom:
             - configMapRef:

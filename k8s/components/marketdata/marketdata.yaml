@@ -51,7 +51,9 @@ spec:
               app.kubernetes.io/component: marketdata
       containers:
         - name: marketdata
-          image: bourse-marketdata:0.1.0
+          image: bourse:0.1.0
+          args: [start, marketdata]
+          workingDir: /tmp
           imagePullPolicy: IfNotPresent
           envFrom:
             - configMapRef:

@@ -52,7 +52,9 @@ spec:
               app.kubernetes.io/component: reporting
       containers:
         - name: reporting
-          image: bourse-reporting:0.1.0
+          image: bourse:0.1.0
+          args: [start, reporting]
+          workingDir: /tmp
           imagePullPolicy: IfNotPresent
           envFrom:
             - configMapRef:

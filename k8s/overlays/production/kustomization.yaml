@@ -17,27 +17,9 @@ replicas:
     count: 2
   - name: bourse-classification
     count: 2
-# Set the tag that was tested in staging. If the images are in your own registry, add newName.
+# Set the tag that was tested in staging. If the image is in your own registry, add newName.
 images:
-  - name: bourse-data
-    newTag: 0.1.0
-  - name: bourse-state
-    newTag: 0.1.0
-  - name: bourse-classification
-    newTag: 0.1.0
-  - name: bourse-web
-    newTag: 0.1.0
-  - name: bourse-exchange
-    newTag: 0.1.0
-  - name: bourse-gateway
-    newTag: 0.1.0
-  - name: bourse-fix
-    newTag: 0.1.0
-  - name: bourse-marketdata
-    newTag: 0.1.0
-  - name: bourse-reporting
-    newTag: 0.1.0
-  - name: bourse-history
+  - name: bourse
     newTag: 0.1.0
 configMapGenerator:
   - name: bourse-settings

@@ -33,6 +33,7 @@ final class Packages {
             // Starts other servers as child processes.
             "servers",
             "programs",
+            "release",
             // Sockets, files, the cluster and the process itself.
             "platform.bus",
             "platform.cache",

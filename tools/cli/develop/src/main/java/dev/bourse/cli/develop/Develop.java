@@ -96,7 +96,12 @@ public final class Develop {
     static final class Release implements Callable<Integer> {
         @Override
         public Integer call() throws IOException {
-            return new Workspace().buildAll("-q -Prelease");
+            Workspace tree = new Workspace();
+            int code = tree.buildAll("-q -Prelease");
+            if (code == 0) {
+                tell("the release is in " + tree.root().resolve("target/release"));
+            }
+            return code;
         }
     }
 

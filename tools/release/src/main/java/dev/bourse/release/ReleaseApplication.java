@@ -1,0 +1,143 @@
+package dev.bourse.release;
+
+import dev.bourse.platform.process.Program;
+import dev.bourse.programs.Installer;
+import dev.bourse.programs.MissingProgramException;
+import dev.bourse.programs.Programs;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The steps of a release for which Maven has no plugin. It runs in the root of the tree. */
+public final class ReleaseApplication {
+    private final Path root = Path.of("").toAbsolutePath();
+    private final Path release = root.resolve("target/release");
+    private final Path archive = root.resolve("tools/release/target/archive");
+    private final Path imageWork = root.resolve("tools/release/target/image");
+    private final Installer installer = Installer.ofThisUser(ReleaseApplication::tell);
+    private final String version;
+    private final String name;
+
+    private ReleaseApplication(String version) {
+        this.version = version;
+        this.name = "bourse-" + version;
+    }
+
+    /** @param arguments {@code begin} before Maven makes the archive or {@code complete} after it, and the version */
+    public static void main(String[] arguments) throws IOException, InterruptedException, GeneralSecurityException {
+        ReleaseApplication application = new ReleaseApplication(arguments[1]);
+        if (arguments[0].equals("begin")) {
+            application.begin();
+        } else {
+            application.complete();
+        }
+    }
+
+    private void begin() throws IOException {
+        Program.runOrThrow("rm", "-rf", release.toString(), archive.toString(), imageWork.toString());
+        BillOfMaterials bill = BillOfMaterials.ofLibraries(root);
+        // Maven leaves the libraries of earlier builds in this folder.
+        try (Stream<Path> files = Files.list(root.resolve("tools/cli/target/lib"))) {
+            for (Path jar : files.toList()) {
+                if (!bill.jars().contains(jar.getFileName().toString())) {
+                    Files.delete(jar);
+                }
+            }
+        }
+        Files.writeString(
+                Files.createDirectories(release).resolve("THIRD-PARTY-NOTICES.txt"),
+                Notices.of(root, bill.libraries()));
+    }
+
+    private void complete() throws IOException, InterruptedException, GeneralSecurityException {
+        BillOfMaterials bill = BillOfMaterials.ofLibraries(root);
+        collect(archive.resolve(name + ".tar.gz"), release);
+        collectFatJars();
+        packClients();
+        writeImage(bill);
+        bill.write(release.resolve(name + ".cdx.json"));
+        writeChecksums();
+    }
+
+    private void collectFatJars() throws IOException {
+        try (Stream<Path> files = Files.walk(root.resolve("verticles"), 4)) {
+            for (Path jar : files.filter(file -> file.toString().endsWith(version + "-fat.jar"))
+                    .toList()) {
+                collect(jar, release.resolve("jars"));
+            }
+        }
+    }
+
+    private void packClients() throws IOException {
+        Path clients = release.resolve("clients");
+        String java = "bourse-client-" + version;
+        collect(root.resolve("clients/java/target/" + java + ".jar"), clients);
+        Files.copy(root.resolve("clients/java/target/bourse-client.pom"), clients.resolve(java + ".pom"));
+        Path typescript = root.resolve("clients/typescript");
+        run(typescript, "npm", "ci", "--prefer-offline", "--no-audit", "--no-fund");
+        run(typescript, "npm", "pack", "--pack-destination", clients.toString());
+        try {
+            String python = installer.provide(Programs.PANDAS).toString();
+            String wheel =
+                    "import sys, flit_core.buildapi as b; b.build_wheel(sys.argv[1]); b.build_sdist(sys.argv[1])";
+            run(root.resolve("clients/python"), python, "-c", wheel, clients.toString());
+        } catch (MissingProgramException missing) {
+            tell("THE RELEASE LACKS THE PYTHON CLIENT: " + missing.getMessage());
+        }
+    }
+
+    private void writeImage(BillOfMaterials bill) throws IOException, InterruptedException {
+        ContainerImage image = new ContainerImage(imageWork);
+        List<String> packages;
+        try {
+            packages = image.fetchPackages(installer);
+        } catch (IOException noDebian) {
+            tell("THE RELEASE LACKS THE IMAGE, which is made of Debian's packages: " + noDebian.getMessage());
+            return;
+        }
+        image.write(archive.resolve(name).resolve(name), version, release.resolve(name + "-image.tar"));
+        packages.stream()
+                .map(line -> line.split(" ", 2))
+                .forEach(words -> bill.addOfImage("deb/debian", words[0], words[1]));
+        bill.addOfImage("generic", "openjdk", Runtime.version().toString());
+    }
+
+    /** In the format of {@code sha256sum}. It also lets all users read the files, whatever the umask is. */
+    private void writeChecksums() throws IOException, GeneralSecurityException {
+        StringBuilder lines = new StringBuilder();
+        try (Stream<Path> files = Files.walk(release)) {
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                MessageDigest digest = MessageDigest.getInstance("SHA-256");
+                try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
+                    in.transferTo(OutputStream.nullOutputStream());
+                }
+                lines.append(HexFormat.of().formatHex(digest.digest()) + "  " + release.relativize(file) + "\n");
+            }
+        }
+        Files.writeString(release.resolve("SHA256SUMS"), lines);
+        Program.runOrThrow("chmod", "-R", "a+rX", release.toString());
+    }
+
+    private static void collect(Path file, Path folder) throws IOException {
+        Files.copy(file, Files.createDirectories(folder).resolve(file.getFileName()));
+    }
+
+    private static void run(Path folder, String... command) throws IOException {
+        Program.Result result = Program.run(new ProcessBuilder(command).directory(folder.toFile()));
+        if (result.code() != 0) {
+            throw new IOException(String.join(" ", command) + " has failed in " + folder + ": " + result.text());
+        }
+    }
+
+    private static void tell(String note) {
+        System.err.println("bourse: " + note);
+    }
+}

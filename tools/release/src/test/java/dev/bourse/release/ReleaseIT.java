@@ -1,0 +1,333 @@
+package dev.bourse.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.process.JavaCommand;
+import dev.bourse.platform.process.Program;
+import dev.bourse.programs.ExternalProgram;
+import dev.bourse.programs.Installer;
+import dev.bourse.programs.MissingProgramException;
+import dev.bourse.programs.Programs;
+import dev.bourse.servers.EmbeddedPostgres;
+import dev.bourse.servers.EmbeddedRedis;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Uses what {@code ./bourse release} has made, as a stranger would. If root runs it, Bourse runs as other users. */
+class ReleaseIT {
+    private static final Path ROOT = Path.of(System.getProperty("bourse.root"));
+    private static final Path RELEASE = ROOT.resolve("target/release");
+    private static final ExternalProgram BUBBLEWRAP = ExternalProgram.named("bubblewrap", "bubblewrap", "bwrap")
+            .fromDebian("bubblewrap")
+            .fromConda("bubblewrap");
+    private static final List<String> PASSWORDS =
+            List.of("POSTGRES_PASSWORD", "REDIS_PASSWORD", "OPERATOR_PASSWORD", "GRAFANA_PASSWORD");
+    private static final int NOBODY = 65_534;
+    private static final int USER_OF_IMAGE = 65_532;
+
+    @TempDir
+    static Path folder;
+
+    private static Path archive;
+    private static String name;
+
+    private final int port = FreePorts.tcp();
+
+    @BeforeAll
+    static void unpackTheArchive() throws IOException {
+        assumeTrue(Files.exists(RELEASE.resolve("SHA256SUMS")), "there is no release: ./bourse release makes it");
+        String file = names(RELEASE).stream()
+                .filter(each -> each.endsWith(".tar.gz"))
+                .findFirst()
+                .orElseThrow();
+        name = file.replace(".tar.gz", "");
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        archive = unpack(RELEASE.resolve(file), "with a space").resolve(name);
+    }
+
+    @Test
+    void theArchiveTakesAnOrderWithoutBuildToolsAndAsAnyUser() throws Exception {
+        Path tools = Files.createDirectory(folder.resolve("tools"));
+        for (String tool : List.of("mvn", "node", "npm")) {
+            Files.createSymbolicLink(tools.resolve(tool), Path.of("/usr/bin/false"));
+        }
+        Path home = ownedBy(NOBODY, Files.createDirectory(folder.resolve("my home")));
+        Map<String, String> environment = settings();
+        environment.put("HOME", home.toString());
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        environment.put(
+                "PATH",
+                tools + ":" + provide(Programs.REDIS).getParent() + ":"
+                        + provide(Programs.POSTGRES).getParent() + ":/usr/bin:/bin");
+
+        List<String> command = as(NOBODY);
+        command.addAll(List.of(archive.resolve("bin/bourse").toString(), "run"));
+
+        takesAnOrder(process(command, environment).directory(home.toFile()));
+    }
+
+    @Test
+    void theImageTakesAnOrderWithTheSettingsOfTheComposeFile() throws Exception {
+        Path file = RELEASE.resolve(name + "-image.tar");
+        assumeTrue(Files.exists(file), "the release has no image, which needs Debian's packages");
+        Path saved = unpack(file, "saved");
+        JsonObject manifest = new JsonArray(Files.readString(saved.resolve("manifest.json"))).getJsonObject(0);
+        for (Object layer : manifest.getJsonArray("Layers")) {
+            unpack(saved.resolve(layer.toString()), "image");
+        }
+        JsonObject image =
+                new JsonObject(Files.readString(saved.resolve(manifest.getString("Config")))).getJsonObject("config");
+        JsonObject service = compose().getJsonObject("bourse");
+        assertThat(manifest.getJsonArray("RepoTags")).containsExactly(service.getString("image"));
+        assertThat(archive.resolve("k8s/base/gateway.yaml")).content().contains("image: " + service.getString("image"));
+        assertThat(image.getString("User")).isEqualTo(USER_OF_IMAGE + ":" + USER_OF_IMAGE);
+
+        Map<String, String> environment = new HashMap<>();
+        words(image, "Env").forEach(line -> environment.put(line.split("=", 2)[0], line.split("=", 2)[1]));
+        service.getJsonObject("environment").forEach(each -> environment.put(each.getKey(), "" + each.getValue()));
+        environment.putAll(settings());
+        // The test stays on loopback, where demo accounts are allowed.
+        environment.putAll(Map.of("BOURSE_WEB_HOST", "127.0.0.1", "BOURSE_MANAGEMENT_HOST", "127.0.0.1"));
+        environment.put("BOURSE_GATEWAY_DEMO", "true");
+        loadsItsNativeLibraries(environment);
+        try (EmbeddedRedis redis = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp())
+                        .start();
+                EmbeddedPostgres postgres = EmbeddedPostgres.at(folder.resolve("postgres"), FreePorts.tcp())
+                        .start()) {
+            environment.putAll(Map.of("BOURSE_REDIS_URL", redis.url(), "BOURSE_DATABASE_URL", postgres.url()));
+            List<String> command = inTheImage();
+            command.addAll(words(image, "Entrypoint"));
+            command.addAll(words(service, "command"));
+
+            takesAnOrder(process(command, environment));
+        }
+    }
+
+    @Test
+    void theComposeFileIsValidAndOpensPortsOnLoopbackOnly() throws IOException {
+        JsonObject services = compose();
+
+        assertThat(services.fieldNames()).containsOnly("bourse", "postgres", "redis", "prometheus", "grafana");
+        assertThat(services.fieldNames().stream()
+                        .map(service -> services.getJsonObject(service).getJsonArray("ports", JsonArray.of()))
+                        .flatMap(ports -> BillOfMaterials.objects(ports).stream())
+                        .map(each -> each.getString("host_ip") + ":" + each.getString("published")))
+                .containsOnly("127.0.0.1:8080", "127.0.0.1:3000");
+    }
+
+    @Test
+    void theComposeFileHasNoPasswordOfItsOwn() {
+        for (String omitted : PASSWORDS) {
+            Program.Result result = compose(
+                    PASSWORDS.stream().filter(each -> !each.equals(omitted)).toList());
+
+            assertThat(result.code()).isNotZero();
+            assertThat(result.text()).contains(omitted, "write it to .env");
+        }
+    }
+
+    @Test
+    void everyLibraryIsInTheBillOfMaterialsAndHasItsNotice() throws IOException {
+        List<JsonObject> components = BillOfMaterials.objects(
+                new JsonObject(Files.readString(RELEASE.resolve(name + ".cdx.json"))).getJsonArray("components"));
+        List<String> listed = components.stream()
+                .map(each -> each.getString("name") + "-" + each.getString("version"))
+                .toList();
+        JsonObject page = new JsonObject(Files.readString(ROOT.resolve("webroot/package.json")));
+        List<String> shipped = Stream.concat(
+                        names(archive.resolve("lib/lib")).stream().map(jar -> jar.replace(".jar", "")),
+                        page.getJsonObject("dependencies").stream().map(each -> each.getKey() + "-" + each.getValue()))
+                .toList();
+        String notices = Files.readString(archive.resolve("THIRD-PARTY-NOTICES.txt"));
+
+        assertThat(shipped).hasSizeGreaterThan(50).isSubsetOf(listed);
+        assertThat(shipped)
+                .filteredOn(library -> !library.startsWith("bourse-"))
+                .allMatch(library -> notices.contains(library.replaceFirst("-(\\d+\\.)", " $1") + " ("));
+        assertThat(List.of("Apache-2.0", "MIT", "BSD-2-Clause", "BSD-3-Clause", "EPL-2.0"))
+                .allMatch(license -> notices.contains("\nLicense " + license + "\n"));
+    }
+
+    @Test
+    void theChecksumsCoverTheFatJarsAndTheClients() {
+        Program.Result checked = Program.run(new ProcessBuilder(
+                        "/bin/sh", "-c", "sha256sum -c SHA256SUMS 2>/dev/null || shasum -a 256 -c SHA256SUMS")
+                .directory(RELEASE.toFile()));
+
+        assertThat(checked.code()).as(checked.text()).isZero();
+        assertThat(checked.text())
+                .contains(name + ".tar.gz: OK", "jars/bourse-gateway-", "jars/bourse-exchange-node-", ".tgz: OK");
+    }
+
+    private void takesAnOrder(ProcessBuilder command) throws IOException, InterruptedException {
+        StringBuffer output = new StringBuffer();
+        Process bourse = ChildProcess.start(
+                        command,
+                        folder.resolve("bourse-" + port + ".log"),
+                        line -> output.append(line).append('\n'))
+                .process();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            Eventually.equalSlowly(true, () -> !bourse.isAlive() || output.indexOf("up after") >= 0);
+            assertThat(bourse.isAlive()).as("%s", output).isTrue();
+            String token = new JsonObject(call(client, "demo", "", "")).getString("accessToken");
+            String order = "{\"symbol\":\"AERO01\",\"side\":\"buy\",\"orderType\":\"market\",\"quantity\":\"10\"}";
+
+            // The first simulated seller may come after the first order.
+            Eventually.equalSlowly(true, () -> {
+                call(client, "order", token, order);
+                return call(client, "positions", token, null).contains("AERO01");
+            });
+        } finally {
+            // A supervised process ends with its input.
+            bourse.getOutputStream().close();
+            if (!bourse.waitFor(1, TimeUnit.MINUTES)) {
+                bourse.destroyForcibly();
+            }
+        }
+    }
+
+    /** Sends a POST, or a GET if the body is null. */
+    private String call(HttpClient client, String path, String token, @Nullable String body) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/v1/" + path))
+                .version(HttpClient.Version.HTTP_1_1);
+        if (!token.isEmpty()) {
+            request.header("Authorization", "Bearer " + token).header("Content-Type", "application/json");
+        }
+        if (body != null) {
+            request.POST(HttpRequest.BodyPublishers.ofString(body));
+        }
+        return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+                .join()
+                .body();
+    }
+
+    private Map<String, String> settings() {
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "BOURSE_WEB_PORT",
+                String.valueOf(port),
+                "BOURSE_EXCHANGE_PORT",
+                String.valueOf(FreePorts.firstOf(10)),
+                "BOURSE_NODE_SUPERVISED",
+                "true",
+                "BOURSE_LOG_CONSOLE",
+                "true",
+                "BOURSE_PARTICIPANTS_STOCKS",
+                "5",
+                "BOURSE_JAVA_OPTIONS",
+                String.join(" ", JavaCommand.QUICK_START)));
+        Stream.of("MANAGEMENT", "GATEWAY", "FIX", "MARKETDATA", "HISTORY", "REPORTING")
+                .forEach(group -> settings.put("BOURSE_" + group + "_PORT", "0"));
+        return settings;
+    }
+
+    private static void loadsItsNativeLibraries(Map<String, String> environment) throws IOException {
+        String main = NativeLibraries.class.getName();
+        Path file = folder.resolve("image/probe/" + main.replace('.', '/') + ".class");
+        Files.createDirectories(file.getParent());
+        Files.copy(NativeLibraries.class.getResourceAsStream("NativeLibraries.class"), file);
+        Program.runOrThrow("chmod", "-R", "a+rX", folder.resolve("image/probe").toString());
+        List<String> command = inTheImage();
+        command.addAll(List.of("java", "-cp", "/probe:/opt/bourse/lib/lib/*", main));
+
+        Program.Result result = Program.run(process(command, environment));
+
+        assertThat(result.code()).as(result.text()).isZero();
+    }
+
+    /** As an engine starts a container: the image is all that it sees, and only its volume can be written. */
+    private static List<String> inTheImage() throws IOException {
+        Path image = folder.resolve("image");
+        Files.createDirectories(image.resolve("proc"));
+        Files.createDirectories(image.resolve("dev"));
+        List<String> command = as(USER_OF_IMAGE);
+        command.addAll(List.of(provide(BUBBLEWRAP).toString(), "--unshare-user", "--uid", "" + USER_OF_IMAGE));
+        command.addAll(List.of("--die-with-parent", "--ro-bind", image.toString(), "/", "--bind", "/proc", "/proc"));
+        command.addAll(List.of("--dev", "/dev", "--tmpfs", "/tmp", "--bind", image + "/data", "/data"));
+        command.addAll(List.of("--chdir", "/data"));
+        Program.Result allowed = Program.run(
+                provide(BUBBLEWRAP).toString(), "--unshare-user", "--ro-bind", "/", "/", "/bin/sh", "-c", ":");
+        assumeTrue(allowed.code() == 0, "this system allows no user namespaces: " + allowed.text());
+        return command;
+    }
+
+    private static JsonObject compose() throws IOException {
+        Program.Result result = compose(PASSWORDS);
+        assertThat(result.code()).as(result.text()).isZero();
+        return new JsonObject(result.text()).getJsonObject("services");
+    }
+
+    private static Program.Result compose(List<String> passwords) {
+        Map<String, String> environment = new HashMap<>();
+        passwords.forEach(password -> environment.put(password, "0123456789abcdef"));
+        List<String> command = List.of(provide(Programs.COMPOSE).toString(), "config", "--format", "json");
+        return Program.run(process(command, environment)
+                .directory(archive.resolve("k8s/compose").toFile()));
+    }
+
+    private static ProcessBuilder process(List<String> command, Map<String, String> environment) {
+        ProcessBuilder process = new ProcessBuilder(command);
+        process.environment().clear();
+        process.environment().putAll(environment);
+        return process;
+    }
+
+    private static List<String> as(int user) {
+        return new ArrayList<>(
+                Installer.isRoot()
+                        ? List.of("setpriv", "--reuid=" + user, "--regid=" + user, "--clear-groups")
+                        : List.of());
+    }
+
+    private static Path ownedBy(int user, Path path) throws IOException {
+        return Installer.isRoot() ? Files.setAttribute(path, "unix:uid", user) : path;
+    }
+
+    private static Path unpack(Path file, String into) throws IOException {
+        Path target = Files.createDirectories(folder.resolve(into));
+        // The strictest umask shows a folder that has no entry of its own.
+        Program.runOrThrow(
+                "/bin/sh", "-c", "umask 077 && tar -xpf \"$0\" -C \"$1\"", file.toString(), target.toString());
+        return target;
+    }
+
+    private static Path provide(ExternalProgram program) {
+        try {
+            return Installer.ofThisUser(note -> {}).provide(program);
+        } catch (MissingProgramException missing) {
+            return abort(String.valueOf(missing.getMessage()));
+        }
+    }
+
+    private static List<String> words(JsonObject object, String key) {
+        return object.getJsonArray(key).stream().map(String::valueOf).toList();
+    }
+
+    private static List<String> names(Path parent) throws IOException {
+        try (Stream<Path> files = Files.list(parent)) {
+            return files.map(file -> file.getFileName().toString()).toList();
+        }
+    }
+}
