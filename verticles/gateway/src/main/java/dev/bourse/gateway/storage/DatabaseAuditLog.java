@@ -1,6 +1,5 @@
 package dev.bourse.gateway.storage;
 
-import dev.bourse.checks.violation.web.Page;
 import dev.bourse.gateway.audit.AuditEntry;
 import dev.bourse.gateway.audit.AuditLink;
 import dev.bourse.gateway.audit.AuditQuery;

@@ -141,7 +141,7 @@ public final class Develop {
     /**
      * A command with a jar of its own, so that its libraries stay out of a release. The script builds and starts it.
      */
-    private abstract static class Tool implements Callable<Integer> {
+    abstract static class Tool implements Callable<Integer> {
         @Unmatched
         List<String> arguments = new ArrayList<>();
 
