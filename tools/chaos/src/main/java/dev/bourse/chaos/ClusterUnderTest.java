@@ -93,6 +93,11 @@ final class ClusterUnderTest implements AutoCloseable {
         return news;
     }
 
+    /** How the news of the web processes differ from those that were accepted. */
+    List<String> newsFaults() {
+        return news.faults(cluster.pages());
+    }
+
     /** The response of the first web process that answers a GET. */
     Optional<JsonObject> rest(String path) {
         return cluster.pages().stream()
@@ -103,8 +108,8 @@ final class ClusterUnderTest implements AutoCloseable {
 
     /** The bars of a symbol from the REST API, oldest first, in the form of {@link ExpectedResult#bars}. */
     List<String> bars(String symbol, String period) {
-        return rest("/v1/analysis/candles?symbol=" + URLEncoder.encode(symbol, StandardCharsets.UTF_8) + "&limit=5000&period="
-                        + period)
+        return rest("/v1/analysis/candles?symbol=" + URLEncoder.encode(symbol, StandardCharsets.UTF_8)
+                        + "&limit=5000&period=" + period)
                 .map(answer -> answer.getJsonArray("candles", new JsonArray()).stream()
                         .map(JsonObject.class::cast)
                         .map(ClusterUnderTest::row)

@@ -13,7 +13,9 @@ import java.util.stream.Collectors;
  * @param commands commands that clients sent
  * @param outputs outputs of these commands
  * @param changes number of times that readers changed to another node
- * @param deviations commands without exactly one answer and its outputs
+ * @param repeated commands that were already applied when a client repeated them
+ * @param lost commands whose answer contains outputs that the readers did not receive
+ * @param doubled commands that were answered twice
  * @param stalls longest time without an answer in milliseconds, for each injected fault
  * @param faults differences from the expected result, one sentence each
  */
@@ -22,19 +24,12 @@ record ExchangeResult(
         long commands,
         long outputs,
         long changes,
-        Deviations deviations,
+        long repeated,
+        long lost,
+        long doubled,
         Map<String, List<Long>> stalls,
         List<String> faults) {
     private static final String FORM = "%-22s %-6s %9s %9s %9s %5s %8s %8s  %s";
-
-    /**
-     * Commands without exactly one answer and its outputs.
-     *
-     * @param repeated commands that were already applied when a client repeated them
-     * @param lost commands whose answer contains outputs that the readers did not receive
-     * @param doubled commands that were answered twice
-     */
-    record Deviations(long repeated, long lost, long doubled) {}
 
     ExchangeResult {
         faults = List.copyOf(faults);
@@ -42,8 +37,8 @@ record ExchangeResult(
 
     /** A run that could not be completed. */
     static ExchangeResult failed(String name, Exception failure) {
-        Deviations none = new Deviations(0, 0, 0);
-        return new ExchangeResult(name, 0, 0, 0, none, Map.of(), List.of(String.valueOf(failure)));
+
+        return new ExchangeResult(name, 0, 0, 0, 0, 0, 0, Map.of(), List.of(String.valueOf(failure)));
     }
 
     boolean good() {
@@ -78,14 +73,12 @@ record ExchangeResult(
                 good() ? "exact" : "WRONG",
                 commands,
                 outputs,
-                deviations.repeated(),
-                deviations.lost(),
-                deviations.doubled(),
+                repeated,
+                lost,
+                doubled,
                 changes,
                 stalls.entrySet().stream()
-                        .map(stall -> stall.getKey() + " "
-                                + stall.getValue().stream().map(String::valueOf).collect(Collectors.joining(", "))
-                                + " ms")
+                        .map(stall -> stall.getKey() + " " + StallReport.text(stall.getValue()))
                         .collect(Collectors.joining("; ")));
     }
 }

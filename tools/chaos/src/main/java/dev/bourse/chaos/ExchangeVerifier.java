@@ -49,16 +49,14 @@ final class ExchangeVerifier {
         }
         clients.forEach(this::answers);
         same("an uninterrupted core", applied());
-        ExchangeResult.Deviations deviations = new ExchangeResult.Deviations(
-                clients.stream().mapToLong(ExchangeTestClient::repeated).sum(),
-                lost,
-                clients.stream().mapToLong(ExchangeTestClient::doubled).sum());
         return new ExchangeResult(
                 scenario,
                 clients.stream().mapToLong(ExchangeTestClient::sent).sum(),
                 outputs.size(),
                 recorders.stream().mapToLong(OutputRecorder::changes).sum(),
-                deviations,
+                clients.stream().mapToLong(ExchangeTestClient::repeated).sum(),
+                lost,
+                clients.stream().mapToLong(ExchangeTestClient::doubled).sum(),
                 stalls,
                 faults.size() > MAX_FAULTS ? faults.subList(0, MAX_FAULTS) : faults);
     }

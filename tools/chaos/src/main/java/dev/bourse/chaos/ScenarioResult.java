@@ -78,14 +78,8 @@ record ScenarioResult(
                 "signals: " + seen.signals() + " received, " + expected + " expected");
         check(faults, seen.repeated() == 0, seen.repeated() + " batches of signals arrived twice");
         check(faults, seen.missing() == 0, seen.missing() + " batches of signals are no longer in the log");
-        new Await()
-                .until(
-                        () -> processes
-                                .news()
-                                .faults(processes.cluster().pages())
-                                .isEmpty(),
-                        NEWS_SECONDS);
-        faults.addAll(processes.news().faults(processes.cluster().pages()));
+        new Await().until(() -> processes.newsFaults().isEmpty(), NEWS_SECONDS);
+        faults.addAll(processes.newsFaults());
         compareSignals(expectedResult, observer, faults);
         compareStates(expectedResult, states, faults);
         long[] ticks = compareBars(expectedResult, processes, faults);

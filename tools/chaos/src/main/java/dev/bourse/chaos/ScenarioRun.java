@@ -10,6 +10,7 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -203,7 +204,14 @@ final class ScenarioRun implements AutoCloseable {
     /** The failovers since a moment. */
     private String failovers(long since) {
         try {
-            return StallReport.failovers(get(membership.registry().view()), since);
+            StringBuilder report = new StringBuilder();
+            get(membership.registry().view()).getJsonObject("failovers").forEach(entry -> {
+                JsonObject failover = (JsonObject) entry.getValue();
+                if (failover.getLong("at") >= since) {
+                    report.append("; ").append(entry.getKey()).append(' ').append(failover.encode());
+                }
+            });
+            return report.toString();
         } catch (ExecutionException unanswered) {
             return ", the failovers are unknown: " + unanswered.getMessage();
         } catch (InterruptedException interrupted) {

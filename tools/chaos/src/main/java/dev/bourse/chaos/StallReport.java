@@ -1,6 +1,5 @@
 package dev.bourse.chaos;
 
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -19,18 +18,6 @@ final class StallReport {
         List<Long> sorted = millis.stream().sorted().toList();
         return "%d times, p50 %d, p99 %d, max %d ms"
                 .formatted(sorted.size(), quantile(sorted, 0.5), quantile(sorted, 0.99), sorted.getLast());
-    }
-
-    /** The failovers since a moment, as the cluster reports them. */
-    static String failovers(JsonObject cluster, long since) {
-        StringBuilder report = new StringBuilder();
-        cluster.getJsonObject("failovers").forEach(entry -> {
-            JsonObject failover = (JsonObject) entry.getValue();
-            if (failover.getLong("at") >= since) {
-                report.append("; ").append(entry.getKey()).append(' ').append(failover.encode());
-            }
-        });
-        return report.toString();
     }
 
     /** The smallest value that a share of all values does not exceed. */

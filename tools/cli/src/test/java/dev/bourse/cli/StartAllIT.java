@@ -99,6 +99,7 @@ class StartAllIT {
                 "--logs=" + folder,
                 "--log.folder=" + folder.resolve("cluster"),
                 "--redis.folder=" + folder.resolve("redis"),
+                "--redis.copy=" + folder.resolve("configuration.json"),
                 "--management.port=" + port,
                 "--cluster.name=test-" + UUID.randomUUID(),
                 "--cluster.port=" + (port + 24),

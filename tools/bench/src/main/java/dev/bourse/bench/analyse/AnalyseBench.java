@@ -2,6 +2,7 @@ package dev.bourse.bench.analyse;
 
 import dev.bourse.bench.process.ChildJvm;
 import dev.bourse.cli.analyse.AnalyseCommand;
+import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.launch.CommandLines;
 import dev.bourse.tables.DuckDb;
 import java.io.IOException;
@@ -89,7 +90,8 @@ public final class AnalyseBench implements Callable<Integer> {
             statement.execute("COPY (SELECT " + kind.columns + " FROM (" + trades + ")) TO "
                     + DuckDb.literal(file.toString()) + " (" + kind.format + ")");
         }
-        try (ChildJvm analyse = ChildJvm.start(HEAP, Measured.class, file, "--out", folder.resolve("result"))) {
+        List<String> flags = List.of("-Xmx" + HEAP, "@" + Application.root().resolve("tools/cli/jvm/analyse.flags"));
+        try (ChildJvm analyse = ChildJvm.start(flags, Measured.class, file, "--out", folder.resolve("result"))) {
             String written = analyse.await("written").replaceFirst(" in .*", "").strip();
             String rate = analyse.await("time").replaceFirst(".*: (\\S+) rows/s.*", "$1");
             System.out.printf(

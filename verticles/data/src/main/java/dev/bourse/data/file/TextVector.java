@@ -8,8 +8,9 @@ import java.nio.ByteBuffer;
 import org.duckdb.DuckDBReadableVector;
 
 /**
- * Copies texts from DuckDB's memory. The driver's {@code getString} calls native code for each value, which takes as
- * long as reading the file. The layout is {@code duckdb_string_t} of DuckDB's C API. Valid until the next chunk.
+ * Copies texts from DuckDB's memory. The driver's {@code getString} calls native code for each value. With it,
+ * {@code analyse} needed 11 % more processor time for 10 million rows of Parquet, as the mean of four runs. The layout
+ * is {@code duckdb_string_t} of DuckDB's C API. Valid until the next chunk.
  */
 final class TextVector {
     private static final int ENTRY_BYTES = 16;
