@@ -1,12 +1,13 @@
 package dev.bourse.gateway;
 
 import dev.bourse.gateway.call.Audit;
-import dev.bourse.gateway.rest.ConnectionGuard;
 import dev.bourse.gateway.rest.RateLimiter;
 import dev.bourse.gateway.users.identity.Signatures;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.http.Certificate;
+import dev.bourse.platform.http.ConnectionGuard;
+import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
@@ -16,6 +17,9 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.ServerSSLOptions;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** What a client of any protocol has to pass. */
@@ -32,7 +36,7 @@ public record ClientAdmission(
             Vertx vertx, GatewayOptions options, Signatures signatures, Audit audit, Clock clock, Telemetry telemetry) {
         return new ClientAdmission(
                 options.tls().map(files -> new Certificate(vertx, files.certificate(), files.key(), telemetry)),
-                new ConnectionGuard(options.network().connections(), clock, telemetry),
+                guard(options.network().connections(), clock, telemetry),
                 signatures,
                 new RateLimiter(clock, options.network().rates(), telemetry),
                 audit);
@@ -55,5 +59,19 @@ public record ClientAdmission(
                                 StartFailure.cannotListen(portSetting, address.host(), address.port(), failure))))
                 .onSuccess(server -> certificate.ifPresent(files -> files.renew(server, new ServerSSLOptions())))
                 .map(NetServer::actualPort);
+    }
+
+    private static ConnectionGuard guard(ConnectionGuard.Limits limits, Clock clock, Telemetry telemetry) {
+        Map<ConnectionGuard.Reason, Counter> cut = new EnumMap<>(ConnectionGuard.Reason.class);
+        for (ConnectionGuard.Reason reason : ConnectionGuard.Reason.values()) {
+            cut.put(
+                    reason,
+                    telemetry.counter(
+                            "gateway.connections.cut", "connections closed by the gateway", "reason", reason.label()));
+        }
+        ConnectionGuard guard = new ConnectionGuard(
+                limits, clock, reason -> Objects.requireNonNull(cut.get(reason)).increment());
+        telemetry.gauge("gateway.connections", "open connections", guard::count);
+        return guard;
     }
 }

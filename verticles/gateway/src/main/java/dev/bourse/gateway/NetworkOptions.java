@@ -1,9 +1,9 @@
 package dev.bourse.gateway;
 
-import dev.bourse.gateway.rest.ConnectionGuard;
 import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.gateway.rest.RateLimiter;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Networks;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.TrustedProxies;

@@ -9,14 +9,11 @@ import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.file.FolderLock;
 import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Future;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +26,7 @@ final class Recorders {
     private final HistoryFolder history;
     private final List<LogRecorder> logs = new ArrayList<>();
     private volatile Optional<MarketRecorder> market = Optional.empty();
-    private Optional<FileChannel> lock = Optional.empty();
+    private Optional<FolderLock> lock = Optional.empty();
 
     Recorders(Node node, HistoryOptions options, HistoryFolder history) {
         this.node = node;
@@ -43,7 +40,11 @@ final class Recorders {
      * @throws StartFailure if another process records to the folder
      */
     void open(Supplier<FollowedOutputs.Source> exchange) throws IOException {
-        lock = Optional.of(lock(PrivateFiles.folder(history.path()).resolve("lock")));
+        try {
+            lock = Optional.of(FolderLock.acquire(PrivateFiles.folder(history.path())));
+        } catch (FolderLock.InUse used) {
+            throw new StartFailure("history.folder: " + used.getMessage() + ". Stop it, or use another folder", used);
+        }
         if (options.exchange()) {
             MarketRecorder recorder = new MarketRecorder(
                     exchange.get(),
@@ -117,20 +118,5 @@ final class Recorders {
         } catch (IOException unusable) {
             throw new StartFailure("history.folder: " + unusable.getMessage(), unusable);
         }
-    }
-
-    /** The lock ends with the channel or the process. */
-    private static FileChannel lock(Path file) throws IOException {
-        FileChannel channel = PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        try {
-            if (channel.tryLock() != null) {
-                return channel;
-            }
-        } catch (OverlappingFileLockException thisProcess) {
-            // The same answer as for another process.
-        }
-        channel.close();
-        throw new StartFailure("history.folder: another process records to '" + file.getParent()
-                + "', stop it, or use another folder");
     }
 }

@@ -4,8 +4,10 @@ import dev.bourse.market.bar.Bar;
 import dev.bourse.market.indicator.Indicator;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.HttpListener;
 import dev.bourse.platform.http.SessionSource;
+import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.web.bridge.Bridge;
 import dev.bourse.web.chart.Chart;
 import dev.bourse.web.chart.Charts;
@@ -23,7 +25,6 @@ import dev.bourse.web.proxy.Upstream;
 import dev.bourse.web.proxy.Upstreams;
 import dev.bourse.web.rest.AnalysisApi;
 import dev.bourse.web.rest.CandleLookup;
-import dev.bourse.web.site.AddressLimit;
 import dev.bourse.web.site.SecurityHandler;
 import dev.bourse.web.site.StaticFileHandler;
 import dev.bourse.web.stream.AnalysisStream;
@@ -70,7 +71,7 @@ public final class WebServer extends VerticleBase {
     private final ChatService.Options chatOptions;
     private final BrowserClients clients;
     private final AnalysisStream stream;
-    private final AddressLimit addressLimit;
+    private final ConnectionGuard guard;
     private volatile int port;
 
     /**
@@ -101,8 +102,12 @@ public final class WebServer extends VerticleBase {
                 options.clientTimeout().toMillis(),
                 STALE_MILLIS);
         this.clients = new BrowserClients(market, signals, sortedRowsCache, charts, timing);
-        this.addressLimit =
-                new AddressLimit(options.sockets().connectionsOfAddress(), options.proxies(), node.telemetry());
+        Counter cut =
+                node.telemetry().counter("web.cut", "sockets closed by the server", "reason", "too-many-of-address");
+        this.guard = new ConnectionGuard(
+                ConnectionGuard.Limits.ofAddress(options.sockets().connectionsOfAddress(), options.proxies()),
+                node.clock(),
+                reason -> cut.increment());
         this.stream = new AnalysisStream(
                 market,
                 signals,
@@ -168,7 +173,7 @@ public final class WebServer extends VerticleBase {
     private Router router(StaticFileHandler site, Router api, Bridge bridge) {
         Router router = Router.router(vertx);
         router.route().handler(new SecurityHandler(options.allowedHosts()));
-        router.route().handler(addressLimit::forwarded);
+        router.route().handler(context -> guard.forwarded(context, "web.max-connections-of-address"));
         router.get("/config.json").handler(this::sendConfiguration);
         router.get("/eventbus/websocket").handler(context -> bridge.upgrade(context.request()));
         router.post("/eventbus/*").handler(BodyHandler.create(false).setBodyLimit(MAX_MESSAGE_BYTES));
@@ -177,7 +182,7 @@ public final class WebServer extends VerticleBase {
                 .addDisabledTransport(Transport.HTML_FILE.toString())
                 .addDisabledTransport(Transport.JSON_P.toString());
         router.route("/eventbus/*")
-                .subRouter(SockJSHandler.create(vertx, sockJs).socketHandler(addressLimit.sessions(bridge::accept)));
+                .subRouter(SockJSHandler.create(vertx, sockJs).socketHandler(guard.sessions(bridge::accept)));
         router.route().subRouter(api);
         router.route(AnalysisApi.PREFIX + "/*").handler(context -> context.fail(404));
         new ApiProxy(vertx, upstreams, options.proxies(), options.sockets().sockets()).mount(router);
@@ -220,7 +225,7 @@ public final class WebServer extends VerticleBase {
                 .setPerMessageWebSocketCompressionSupported(false)
                 .setPerFrameWebSocketCompressionSupported(false);
         return new HttpListener(vertx, "web", http)
-                .connections(addressLimit::connected)
+                .connections(guard::connected)
                 .start(router)
                 .onSuccess(server -> port = server.actualPort());
     }

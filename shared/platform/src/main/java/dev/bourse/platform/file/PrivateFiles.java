@@ -2,15 +2,11 @@ package dev.bourse.platform.file;
 
 import dev.bourse.platform.config.StartFailure;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -60,8 +56,9 @@ public final class PrivateFiles {
     public static boolean create(Path file, String text) throws IOException {
         Path part = part(file);
         try {
-            write(part, text);
+            AtomicFiles.force(Files.writeString(part, text));
             Files.createLink(file, part);
+            AtomicFiles.forceName(file);
             return true;
         } catch (FileAlreadyExistsException another) {
             return false;
@@ -70,7 +67,7 @@ public final class PrivateFiles {
         }
     }
 
-    /** Writes a file in one step, in place of an old one. Creates its folder if there is none. */
+    /** Writes a file durably and in one step, in place of an old one. Creates its folder if there is none. */
     public static void replace(Path file, String text) throws IOException {
         Path parent = Objects.requireNonNull(file.toAbsolutePath().getParent());
         if (!Files.isDirectory(parent)) {
@@ -78,8 +75,7 @@ public final class PrivateFiles {
         }
         Path part = part(file);
         try {
-            write(part, text);
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.renameDurably(Files.writeString(part, text), file);
         } finally {
             Files.deleteIfExists(part);
         }
@@ -87,13 +83,6 @@ public final class PrivateFiles {
 
     private static Path part(Path file) throws IOException {
         return Files.createTempFile(file.toAbsolutePath().getParent(), "." + file.getFileName(), ".part", mode());
-    }
-
-    private static void write(Path part, String text) throws IOException {
-        try (FileChannel out = FileChannel.open(part, StandardOpenOption.WRITE)) {
-            out.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
-            out.force(true);
-        }
     }
 
     /**

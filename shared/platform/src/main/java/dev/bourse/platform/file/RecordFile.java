@@ -4,9 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.function.Consumer;
@@ -91,7 +89,7 @@ public final class RecordFile implements Closeable {
             for (byte[] each : records) {
                 write(next, each);
             }
-            Files.move(part, path, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(part, path);
         } catch (IOException failure) {
             next.close();
             throw failure;

@@ -10,6 +10,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.ArrayList;
@@ -178,6 +179,21 @@ final class ArchitectureRules {
                 .doNotHaveFullyQualifiedName(root + ".programs.Subprocess")
                 .should(accessTargetWhere(ForbiddenCalls.START_A_PROCESS))
                 .because("all child processes start in one way");
+    }
+
+    /**
+     * A mechanism exists once.
+     *
+     * @param call what every copy of the mechanism would have to do
+     * @param owners names below the root of the classes that may do it
+     */
+    ArchRule only(DescribedPredicate<JavaAccess<?>> call, List<String> owners) {
+        return noClasses()
+                .that(DescribedPredicate.describe(
+                        "are not " + owners,
+                        (JavaClass type) -> !owners.contains(outermost(type).substring(root.length() + 1))))
+                .should(accessTargetWhere(call))
+                .because("a mechanism is built once, so use " + owners.getFirst());
     }
 
     ArchRule noCodeSleeps() {

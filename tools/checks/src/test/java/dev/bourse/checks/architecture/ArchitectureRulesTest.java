@@ -67,6 +67,17 @@ class ArchitectureRulesTest {
     }
 
     @Test
+    void aSecondCopyOfAMechanismIsFound() {
+        assertThat(List.of(
+                        ForbiddenCalls.RENAME_A_FILE,
+                        ForbiddenCalls.LOCK_A_FILE,
+                        ForbiddenCalls.MULTIPLY_TO_128_BITS,
+                        ForbiddenCalls.COUNT_CONNECTIONS))
+                .allSatisfy(call -> assertThat(offenders(rules.only(call, List.of("wiring.Main"))))
+                        .containsExactly("SecondCopy"));
+    }
+
+    @Test
     void codeThatSleepsIsFound() {
         assertThat(offenders(rules.noCodeSleeps())).containsExactly("Sleeper");
     }

@@ -119,6 +119,35 @@ class ArchitectureTest {
     }
 
     @Test
+    void filesAreRenamedAndFoldersAreLockedInOneWay() {
+        rules.only(ForbiddenCalls.RENAME_A_FILE, List.of("platform.file.AtomicFiles"))
+                .check(CLASSES);
+        // The installer runs before the platform is built, and waits for its turn.
+        rules.only(ForbiddenCalls.LOCK_A_FILE, List.of("platform.file.FolderLock", "programs.Installer"))
+                .check(CLASSES);
+    }
+
+    @Test
+    void connectionsAreGuardedInOneWay() {
+        rules.only(ForbiddenCalls.COUNT_CONNECTIONS, List.of("platform.http.ConnectionGuard"))
+                .check(CLASSES);
+    }
+
+    @Test
+    void thereIsOneWideSum() {
+        List<String> owners = List.of(
+                "market.arithmetic.WideSum",
+                // Single products and a hash, which are no sums.
+                "exchange.account.Money",
+                "exchange.core.ClientId",
+                "data.format.Digits",
+                // Bars keep the words of their sums in their own fields and bytes, because there are millions of them.
+                "state.bar.MutableBar",
+                "state.bar.ClosedBars");
+        rules.only(ForbiddenCalls.MULTIPLY_TO_128_BITS, owners).check(CLASSES);
+    }
+
+    @Test
     void noCodeSleeps() {
         rules.noCodeSleeps().check(CLASSES);
     }

@@ -58,6 +58,24 @@ final class ForbiddenCalls {
                     || is(access, ProcessBuilder.class, "startPipeline")
                     || is(access, Runtime.class, "exec"));
 
+    static final DescribedPredicate<JavaAccess<?>> RENAME_A_FILE = describe(
+            "rename a file",
+            access -> is(access, java.nio.file.Files.class, "move") || is(access, java.io.File.class, "renameTo"));
+
+    static final DescribedPredicate<JavaAccess<?>> LOCK_A_FILE = describe(
+            "lock a file",
+            access -> access.getTargetOwner().getPackageName().equals("java.nio.channels")
+                    && Set.of("lock", "tryLock").contains(name(access)));
+
+    static final DescribedPredicate<JavaAccess<?>> MULTIPLY_TO_128_BITS = describe(
+            "multiply to 128 bits",
+            access -> is(access, Math.class, "multiplyHigh") || is(access, Math.class, "unsignedMultiplyHigh"));
+
+    static final DescribedPredicate<JavaAccess<?>> COUNT_CONNECTIONS = describe(
+            "count the connections of addresses",
+            access -> access instanceof JavaConstructorCall
+                    && access.getTargetOwner().getName().endsWith(".http.limit.Connections"));
+
     private ForbiddenCalls() {}
 
     private static boolean is(JavaAccess<?> access, Class<?> owner, String name) {

@@ -1,12 +1,11 @@
 package dev.bourse.cli.analyse;
 
+import dev.bourse.platform.file.AtomicFiles;
+import dev.bourse.platform.file.FolderLock;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,7 +14,7 @@ public final class ResultFolder implements AutoCloseable {
     private final Path directory;
     private final Path unfinished;
     private final Path lockFile;
-    private final FileChannel lock;
+    private final FolderLock lock;
 
     /**
      * Creates the folder of the results, and deletes what a killed run has left in it.
@@ -28,11 +27,11 @@ public final class ResultFolder implements AutoCloseable {
         if (!Files.isDirectory(unfinished, LinkOption.NOFOLLOW_LINKS)) {
             Files.createDirectory(unfinished);
         }
-        this.lockFile = unfinished.resolve("lock");
-        this.lock = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        if (lock.tryLock() == null) {
-            lock.close();
-            throw new IOException("another run writes to " + directory + ", choose another folder with --out");
+        this.lockFile = unfinished.resolve(FolderLock.FILE);
+        try {
+            this.lock = FolderLock.acquire(unfinished);
+        } catch (FolderLock.InUse used) {
+            throw new IOException("another run writes to " + directory + ", choose another folder with --out", used);
         }
         discard();
     }
@@ -45,7 +44,7 @@ public final class ResultFolder implements AutoCloseable {
     /** Replaces the former results by the files, which must be closed. */
     public void publish() throws IOException {
         for (Path file : files()) {
-            Files.move(file, directory.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.rename(file, directory.resolve(file.getFileName()));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.bourse.classification.registry;
 
 import dev.bourse.classification.partition.EngineVersion;
+import dev.bourse.platform.file.AtomicFiles;
 import dev.bourse.platform.file.PrivateFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -11,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -59,9 +59,7 @@ public final class PayloadFolder {
         entries.forEach((id, entry) -> list.put(id, entry.json()));
         return vertx.executeBlocking(
                 () -> {
-                    Path part = Files.createTempFile(PrivateFiles.folder(folder), "engines-", ".part");
-                    Files.writeString(part, list.encodePrettily());
-                    Files.move(part, folder.resolve(LIST), StandardCopyOption.ATOMIC_MOVE);
+                    PrivateFiles.replace(PrivateFiles.folder(folder).resolve(LIST), list.encodePrettily());
                     return null;
                 },
                 false);
@@ -128,7 +126,7 @@ public final class PayloadFolder {
             throw new IllegalArgumentException("the payload of " + version + " is damaged in Redis: it has the sha-256 "
                     + found + ", expected is " + version.sha256() + ", store it again");
         }
-        return Files.move(part, file(version), StandardCopyOption.ATOMIC_MOVE);
+        return AtomicFiles.rename(part, file(version));
     }
 
     /** Deletes the payloads of all other versions. A process that has one in memory can go on to use it. */

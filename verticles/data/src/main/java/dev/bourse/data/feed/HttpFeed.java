@@ -6,6 +6,7 @@ import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.http.CommonHeaders;
+import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.HttpListener;
 import dev.bourse.platform.http.Tokens;
 import io.vertx.core.Future;
@@ -27,7 +28,7 @@ public final class HttpFeed extends LiveFeed {
     private long requestMillis;
     private long roomMillis;
     private @Nullable HttpServer server;
-    private @Nullable HttpConnectionLimits limits;
+    private long timer = -1;
 
     @Override
     public String name() {
@@ -58,13 +59,14 @@ public final class HttpFeed extends LiveFeed {
         HttpServerOptions options =
                 HttpListener.bounded(address).setHttp2ClearTextEnabled(false).setIdleTimeout(0);
         HttpServer listening = feedContext.node().vertx().createHttpServer(options);
-        HttpConnectionLimits activeLimits = new HttpConnectionLimits(feedContext.node(), maxConnections, requestMillis);
+        ConnectionGuard guard = new ConnectionGuard(
+                ConnectionGuard.Limits.inTotal(maxConnections, Duration.ofMillis(requestMillis)),
+                feedContext.node().clock(),
+                reason -> {});
         server = listening;
-        limits = activeLimits;
+        timer = feedContext.node().vertx().setPeriodic(Math.max(10, requestMillis / 4), check -> guard.closeSlow());
         return new CommonHeaders(feedContext.node().clock())
-                .serve(
-                        listening.connectionHandler(activeLimits::connected),
-                        request -> requested(request, records, activeLimits))
+                .serve(listening.connectionHandler(guard::connected), request -> requested(request, records, guard))
                 .listen()
                 .<Void>mapEmpty()
                 .recover(cause -> Future.failedFuture(
@@ -80,12 +82,11 @@ public final class HttpFeed extends LiveFeed {
     @Override
     public Future<Void> stop() {
         closed();
-        HttpConnectionLimits activeLimits = limits;
         HttpServer listening = server;
-        if (activeLimits == null || listening == null) {
+        if (listening == null) {
             return Future.succeededFuture();
         }
-        activeLimits.stop();
+        context().node().vertx().cancelTimer(timer);
         return listening.close();
     }
 
@@ -104,9 +105,9 @@ public final class HttpFeed extends LiveFeed {
         return pendingRequests.await(context().node().vertx(), awaited, requestMillis);
     }
 
-    private void requested(HttpServerRequest request, VendorRecordHandler records, HttpConnectionLimits activeLimits) {
-        activeLimits.begun(request.connection());
-        request.response().endHandler(done -> activeLimits.ended(request.connection()));
-        new HttpTickRequest(this, request, records, tokens, maxBytes, roomMillis).begin();
+    private void requested(HttpServerRequest request, VendorRecordHandler records, ConnectionGuard guard) {
+        if (guard.begin(request)) {
+            new HttpTickRequest(this, request, records, tokens, maxBytes, roomMillis).begin();
+        }
     }
 }

@@ -3,7 +3,7 @@ package dev.bourse.fix.session;
 import dev.bourse.fix.store.GroupCommit;
 import dev.bourse.fix.store.SessionTables;
 import dev.bourse.gateway.GatewayParts;
-import dev.bourse.gateway.rest.ConnectionGuard;
+import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;

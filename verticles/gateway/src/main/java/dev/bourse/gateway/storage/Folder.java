@@ -2,17 +2,13 @@ package dev.bourse.gateway.storage;
 
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.file.FolderLock;
 import dev.bourse.platform.file.PrivateFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,9 +18,9 @@ public final class Folder implements AutoCloseable {
     private static final int SECRET_BYTES = 32;
 
     private final Path path;
-    private final FileChannel lock;
+    private final FolderLock lock;
 
-    private Folder(Path path, FileChannel lock) {
+    private Folder(Path path, FolderLock lock) {
         this.path = path;
         this.lock = lock;
     }
@@ -35,14 +31,14 @@ public final class Folder implements AutoCloseable {
      * @throws StartFailure if another process uses it
      */
     public static Folder open(Path path) throws IOException {
-        FileChannel channel = PrivateFiles.open(
-                PrivateFiles.folder(path).resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        if (lock(channel) == null) {
-            channel.close();
-            throw new StartFailure("another gateway uses the folder " + path
-                    + ". Stop it, or set another folder with --gateway.folder or --fix.folder");
+        try {
+            return new Folder(path, FolderLock.acquire(PrivateFiles.folder(path)));
+        } catch (FolderLock.InUse used) {
+            throw new StartFailure(
+                    used.getMessage()
+                            + ". Stop that gateway, or set another folder with --gateway.folder or --fix.folder",
+                    used);
         }
-        return new Folder(path, channel);
     }
 
     /** The secret from which all keys are derived. The first gateway creates it. */
@@ -85,14 +81,6 @@ public final class Folder implements AutoCloseable {
             lock.close();
         } catch (IOException failed) {
             LOG.warn("closing {} failed", path, failed);
-        }
-    }
-
-    private static @Nullable FileLock lock(FileChannel channel) throws IOException {
-        try {
-            return channel.tryLock();
-        } catch (OverlappingFileLockException sameProcess) {
-            return null;
         }
     }
 }

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -43,11 +42,7 @@ public record HistoryFolder(Path path) {
      */
     void declare(HistoryTable table) throws IOException {
         requireColumns(table);
-        Path folder = PrivateFiles.folder(journal(table.word()));
-        Files.move(
-                Files.writeString(folder.resolve(COLUMNS + ".part"), columns(table)),
-                folder.resolve(COLUMNS),
-                StandardCopyOption.ATOMIC_MOVE);
+        PrivateFiles.replace(PrivateFiles.folder(journal(table.word())).resolve(COLUMNS), columns(table));
     }
 
     /** Fails if another version has written a table with other columns. Its rows would be skipped or misread. */

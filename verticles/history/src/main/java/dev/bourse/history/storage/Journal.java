@@ -4,15 +4,14 @@ import dev.bourse.history.table.HistoryFiles;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.history.table.Segments;
+import dev.bourse.platform.file.AtomicFiles;
 import dev.bourse.platform.file.PrivateFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
@@ -123,7 +122,7 @@ public final class Journal implements Closeable {
         FileChannel channel = PrivateFiles.open(
                 part, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
         write(channel, commit(position));
-        Files.move(part, folder.resolve(name + HistoryFiles.TEXT), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.renameDurably(part, folder.resolve(name + HistoryFiles.TEXT));
         return new Recovered(channel, channel.position(), false, position);
     }
 

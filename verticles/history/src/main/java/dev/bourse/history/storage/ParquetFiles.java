@@ -5,15 +5,13 @@ import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.history.table.Segments;
 import dev.bourse.history.table.TickSql;
+import dev.bourse.platform.file.AtomicFiles;
 import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.tables.DuckDb;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -225,11 +223,8 @@ public final class ParquetFiles {
 
     /** Forces a file to the disk and moves it to its place in one step. */
     static Path move(Path file, Path target) throws IOException {
-        try (FileChannel written = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            written.force(true);
-        }
         PrivateFiles.folder(Objects.requireNonNull(target.getParent()));
-        return Files.move(file, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        return AtomicFiles.renameDurably(file, target);
     }
 
     /** By default, DuckDB would sort large days in the working folder, which may be read-only. */

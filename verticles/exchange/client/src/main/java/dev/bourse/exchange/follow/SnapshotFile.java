@@ -5,16 +5,14 @@ import dev.bourse.exchange.snapshot.SnapshotReader;
 import dev.bourse.exchange.snapshot.SnapshotWriter;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.market.snapshot.SnapshotException;
+import dev.bourse.platform.file.AtomicFiles;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import org.agrona.DirectBuffer;
 
 /**
@@ -85,27 +83,13 @@ record SnapshotFile(Path path, Head head) {
 
     /** Writes a file atomically. It is complete or does not exist, even after a power failure. */
     static void write(Path path, SnapshotBuffer bytes) throws IOException {
-        Path folder = path.toAbsolutePath().getParent();
         Path unfinished = path.resolveSibling(path.getFileName() + ".unfinished");
-        try (FileChannel out = FileChannel.open(
-                unfinished,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.WRITE)) {
+        try (OutputStream out = Files.newOutputStream(unfinished)) {
             for (byte[] block : bytes.blocks()) {
-                ByteBuffer left = ByteBuffer.wrap(block);
-                while (left.hasRemaining()) {
-                    out.write(left);
-                }
-            }
-            out.force(true);
-        }
-        Files.move(unfinished, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        if (folder != null) {
-            try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
-                names.force(true);
+                out.write(block);
             }
         }
+        AtomicFiles.renameDurably(unfinished, path);
     }
 
     private static int fill(InputStream in, byte[] into, int length) {

@@ -1,11 +1,11 @@
 package dev.bourse.exchange.archive;
 
+import dev.bourse.platform.file.AtomicFiles;
 import dev.bourse.platform.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
@@ -40,7 +40,7 @@ interface Destination {
             Files.deleteIfExists(part);
             Files.createFile(part, PosixFilePermissions.asFileAttribute(OWNER_ALONE));
             SparseCopy.copy(file, part);
-            Files.move(part, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.renameDurably(part, target);
         }
     }
 

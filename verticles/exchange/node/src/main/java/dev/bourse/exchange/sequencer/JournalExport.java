@@ -7,6 +7,7 @@ import dev.bourse.exchange.journal.JournalWriter;
 import dev.bourse.exchange.output.ClusterLogReader;
 import dev.bourse.exchange.session.SequencedExchange;
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.file.FolderLock;
 import io.aeron.Aeron;
 import io.aeron.FragmentAssembler;
 import io.aeron.Image;
@@ -54,7 +55,7 @@ final class JournalExport implements SequencedExchange.Listener, AutoCloseable {
         NodeErrors errors = new NodeErrors(options, why -> {});
         Keyring keys = Keyring.drawn();
         NodeContexts contexts = new NodeContexts(options, keys, errors, () -> {});
-        NodeLock lock = NodeLock.acquire(directory);
+        FolderLock lock = NodeLock.acquire(directory);
         try (lock;
                 JournalExport export = new JournalExport(new JournalWriter(file));
                 MediaDriver driver = MediaDriver.launch(contexts.driver(SignedTransport.ofClient(keys)));

@@ -5,6 +5,7 @@ import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.access.SignedTransport;
 import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.file.FolderLock;
 import io.aeron.archive.Archive;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ConsensusModule;
@@ -38,7 +39,7 @@ public final class SequencerNode implements AutoCloseable {
     private final SequencerCounts counts = new SequencerCounts();
     private final AtomicReference<@Nullable String> end = new AtomicReference<>();
     private final Consumer<String> onEnd;
-    private final NodeLock lock;
+    private final FolderLock lock;
     private final NodeErrors errors;
     private final Keyring keys;
     private final SignedTransport signedTransport;
@@ -52,7 +53,7 @@ public final class SequencerNode implements AutoCloseable {
     private volatile boolean closing;
     private boolean closed;
 
-    private SequencerNode(NodeOptions options, Keyring keys, NodeLock lock, Consumer<String> onEnd) {
+    private SequencerNode(NodeOptions options, Keyring keys, FolderLock lock, Consumer<String> onEnd) {
         this.options = options;
         this.keys = keys;
         signedTransport = SignedTransport.ofNode(
@@ -98,7 +99,7 @@ public final class SequencerNode implements AutoCloseable {
     private static SequencerNode start(
             NodeOptions options, Consumer<String> onEnd, ServiceOf service, LongSupplier time) {
         DiskSpace.require(options);
-        NodeLock lock = NodeLock.acquire(options.directory());
+        FolderLock lock = NodeLock.acquire(options.directory());
         SequencerNode node = new SequencerNode(options, keys(options, lock), lock, onEnd);
         try {
             node.launch(service.of(node), time);
@@ -210,7 +211,7 @@ public final class SequencerNode implements AutoCloseable {
         return archive == null || archive.context().aeron().isClosed() ? null : archive;
     }
 
-    private static Keyring keys(NodeOptions options, NodeLock lock) {
+    private static Keyring keys(NodeOptions options, FolderLock lock) {
         try {
             return options.keys();
         } catch (StartFailure unusable) {

@@ -3,6 +3,7 @@ package dev.bourse.exchange.sequencer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.output.ArchiveRecording;
+import dev.bourse.platform.file.FolderLock;
 import io.aeron.ExclusivePublication;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
@@ -36,7 +37,7 @@ class ArchiveRecoveryTest {
                 .threadingMode(ThreadingMode.SHARED))) {
             long recorded = recordAndCopy(killed);
 
-            try (NodeLock _ = NodeLock.acquire(directory.resolve("node"));
+            try (FolderLock _ = NodeLock.acquire(directory.resolve("node"));
                     Archive _ = ArchiveRecovery.launch(archive(killed));
                     AeronArchive client = connect()) {
                 assertThat(client.getStopPosition(0)).isEqualTo(recorded);

@@ -209,7 +209,8 @@ class OneNodeTest {
             client.awaitAnswers();
             recorded = client.bytes(List.of(OutputSource.local(node.keys())), 1, client.lastOutput());
             assertThatThrownBy(() -> JournalExport.export(options.directory(), file))
-                    .hasMessageContaining("a node is at work in");
+                    .hasMessageContaining(
+                            " is in use by process " + ProcessHandle.current().pid());
         }
 
         assertThat(JournalExport.export(options.directory(), file)).isEqualTo(sent.size());

@@ -1,0 +1,52 @@
+package dev.bourse.platform.file;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Objects;
+
+/**
+ * Gives a complete file its name in one step, so that a reader finds the old file or the new one and never a part. Both
+ * names must be in the same file system. Methods block. Safe for all threads.
+ */
+public final class AtomicFiles {
+    private AtomicFiles() {}
+
+    /**
+     * Renames a file in place of an old one, or a folder. The result survives the end of the process but not a loss of
+     * power, so use this for what can be made again or has a checksum.
+     *
+     * @return the target
+     */
+    public static Path rename(Path complete, Path target) throws IOException {
+        return Files.move(complete, target, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /**
+     * Renames a file so that the result also survives a loss of power. The content reaches the disk before the name,
+     * which could otherwise lead to an empty file.
+     *
+     * @return the target
+     */
+    public static Path renameDurably(Path complete, Path target) throws IOException {
+        force(complete);
+        rename(complete, target);
+        forceName(target);
+        return target;
+    }
+
+    /** Writes the name of a file to the disk. It is part of the folder, not of the file. */
+    static void forceName(Path file) throws IOException {
+        force(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+    }
+
+    /** Writes the content of a file or folder to the disk. */
+    static void force(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+}
