@@ -7,6 +7,8 @@ import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.platform.process.DocumentExamples;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.JavaCommand;
+import dev.bourse.programs.Installer;
+import dev.bourse.programs.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of the README and of the tutorials as printed, in the folder of a new {@code ./bourse run}. */
 class TutorialsIT {
+    /** The machine's search path, and the folder of a jq that {@code ./bourse test} has installed. */
+    private static final String PATH = System.getenv("PATH")
+            + Installer.ofThisUser(note -> {})
+                    .find(Programs.JQ)
+                    .map(jq -> ":" + jq.getParent())
+                    .orElse("");
+
     @TempDir
     static Path folder;
 
@@ -91,14 +100,17 @@ class TutorialsIT {
     private static String follow(String page, String... programs) throws IOException, InterruptedException {
         for (String program : programs) {
             assumeTrue(
-                    Command.run(Map.of(), "sh", "-c", "command -v " + program).code() == 0, "there is no " + program);
+                    Command.run(Map.of("PATH", PATH), "sh", "-c", "command -v " + program)
+                                    .code()
+                            == 0,
+                    "there is no " + program);
         }
         return shell(String.join("", DocumentExamples.of(page, "bash")));
     }
 
     private static String shell(String commands) throws IOException, InterruptedException {
         Command.Result result = Command.run(
-                Map.of("FOLDER", folder.toString()),
+                Map.of("PATH", PATH, "FOLDER", folder.toString()),
                 "bash",
                 "-ec",
                 "cd \"$FOLDER\"\n" + commands.replace("http://localhost:8080", market.page()));

@@ -69,5 +69,11 @@ public final class Programs {
             .fromConda("docker-compose")
             .fromHomebrew("docker-compose");
 
+    /** The filter for JSON that the tutorials use. */
+    public static final ExternalProgram JQ = ExternalProgram.named("jq", "jq", "jq")
+            .fromDebian("jq")
+            .fromConda("jq")
+            .fromHomebrew("jq");
+
     private Programs() {}
 }
