@@ -88,11 +88,7 @@ public final class Transfers {
                 state.id(),
                 state.account(),
                 state.reference(),
-                new Transfer.Terms(
-                        state.terms().type(),
-                        asset(state.terms().asset()),
-                        state.terms().amount(),
-                        state.terms().correctedId()),
+                new Transfer.Terms(state.type(), asset(state.asset()), state.amount(), state.correctedId()),
                 state.state(),
                 state.requestTime());
         transfer.updatedMicros = state.changeTime();

@@ -15,7 +15,6 @@ import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.exchange.state.ExchangeTransfer;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.exchange.state.OutputListener;
-import dev.bourse.exchange.state.TransferTerms;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +45,7 @@ public final class OpenRequests implements ExchangeModel {
         List<ServiceRequest> found = new ArrayList<>(payments.size() + checks.size());
         for (ServiceRequest.Payment payment : payments.values()) {
             ExchangeTransfer transfer = payment.transfer();
-            if (transfer.terms().type() == TransferType.DEPOSIT || !killed.contains(transfer.account())) {
+            if (transfer.type() == TransferType.DEPOSIT || !killed.contains(transfer.account())) {
                 found.add(payment);
             }
         }
@@ -153,7 +152,10 @@ public final class OpenRequests implements ExchangeModel {
                     event.transferId(),
                     event.accountId(),
                     event.reference(),
-                    new TransferTerms(event.transferType(), event.assetId(), event.amount(), event.correctedId()),
+                    event.transferType(),
+                    event.assetId(),
+                    event.amount(),
+                    event.correctedId(),
                     event.state(),
                     event.requestTime(),
                     event.timestamp()));

@@ -4,7 +4,6 @@ import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
 import dev.bourse.exchange.state.ExchangeTransfer;
-import dev.bourse.exchange.state.TransferTerms;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.Comparator;
 import java.util.List;
@@ -102,7 +101,10 @@ final class CoreTransfers {
                             transfer.id,
                             references.account(entry),
                             references.text(entry),
-                            new TransferTerms(transfer.type, transfer.assetId, transfer.amount, transfer.correctedId),
+                            transfer.type,
+                            transfer.assetId,
+                            transfer.amount,
+                            transfer.correctedId,
                             transfer.state,
                             transfer.requestTime,
                             transfer.changeTime);

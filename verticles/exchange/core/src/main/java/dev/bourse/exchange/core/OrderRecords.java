@@ -3,6 +3,7 @@ package dev.bourse.exchange.core;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.matching.OrderStore;
 import dev.bourse.market.snapshot.Snapshot;
+import java.util.Arrays;
 
 /**
  * The core's records of open orders, with the account, the held amount and the fees. Each record has eight longs, which
@@ -48,7 +49,16 @@ final class OrderRecords {
     private final Accounts accounts;
     private final ClientIds clientOrderIds;
     private final OrderStore store;
-    private final FreeNumbers numbers;
+    /**
+     * The numbers of ended orders. The last one is used first, because its record is most likely in the CPU cache.
+     * Numbers that were never used follow in ascending order.
+     */
+    private int[] free;
+
+    private int freeCount;
+    /** The first number that was never used. */
+    private int end;
+
     private int count;
     private long accepted;
 
@@ -56,7 +66,7 @@ final class OrderRecords {
         this.accounts = accounts;
         this.clientOrderIds = clientOrderIds;
         this.store = store;
-        numbers = new FreeNumbers(expected);
+        free = new int[Math.max(64, expected)];
     }
 
     int count() {
@@ -65,12 +75,12 @@ final class OrderRecords {
 
     /** Returns the highest used record number plus 1. */
     int end() {
-        return numbers.end();
+        return end;
     }
 
     /** Returns the id of the next order. */
     long nextOrderId() {
-        return ((accepted + 1) << NUMBER_BITS) | numbers.next();
+        return ((accepted + 1) << NUMBER_BITS) | (freeCount > 0 ? free[freeCount - 1] : end);
     }
 
     /** Returns whether an order with this id was accepted before. Later orders have higher ids. */
@@ -108,7 +118,11 @@ final class OrderRecords {
         long orderId = nextOrderId();
         accepted++;
         int number = (int) orderId & MAX_NUMBER;
-        numbers.take();
+        if (freeCount > 0) {
+            freeCount--;
+        } else {
+            end++;
+        }
         store.extendTo(number + 1);
         count++;
         int newest = accounts.newestOrder(account);
@@ -150,7 +164,10 @@ final class OrderRecords {
         }
         accounts.removeOrder(account);
         set(number, ORDER_ID, 0);
-        numbers.release(number);
+        if (freeCount == free.length) {
+            free = Arrays.copyOf(free, Math.multiplyExact(free.length, 2));
+        }
+        free[freeCount++] = number;
         count--;
     }
 
@@ -243,7 +260,7 @@ final class OrderRecords {
 
     void transfer(Snapshot snapshot) {
         accepted = snapshot.number("accepted orders", accepted);
-        int end = snapshot.integer("order records", end(), 0, MAX_NUMBER + 1);
+        end = snapshot.integer("order records", end, 0, MAX_NUMBER + 1);
         store.extendTo(end);
         count = 0;
         for (int number = 0; number < end; number++) {
@@ -255,7 +272,11 @@ final class OrderRecords {
                 count++;
             }
         }
-        numbers.transfer(snapshot, count, end);
+        freeCount = snapshot.integer("free order records", freeCount, end - count, end - count);
+        if (snapshot.isLoading()) {
+            free = new int[Math.max(64, Integer.highestOneBit(Math.max(1, end)) * 2)];
+        }
+        snapshot.integers("free order record", free, 0, freeCount);
     }
 
     private long get(int number, int field) {
