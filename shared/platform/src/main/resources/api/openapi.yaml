@@ -3096,9 +3096,11 @@ components:
       required: [time]
       properties:
         time: {$ref: '#/components/schemas/Timestamp'}
+      examples: [{time: 1700000000000000}]
     Nothing:
       description: An empty object
       type: object
+      examples: [{}]
     Credentials:
       type: object
       additionalProperties: false
@@ -3106,6 +3108,7 @@ components:
       properties:
         user: {type: string, minLength: 1, maxLength: 64, description: '3 to 32 of a-z, 0-9, ".", "_" and "-". The first one is a letter or digit'}
         password: {type: string, maxLength: 1000, description: A new password has 12 to 128 characters}
+      examples: [{user: ann, password: correct horse battery}]
     NewUser:
       type: object
       additionalProperties: false
@@ -3114,6 +3117,7 @@ components:
         user: {type: string, minLength: 1, maxLength: 32, description: '3 to 32 of a-z, 0-9, ".", "_" and "-". The first one is a letter or digit'}
         password: {type: string, maxLength: 1000, description: A new password has 12 to 128 characters}
         role: {type: string, enum: [trader, operator, auditor]}
+      examples: [{user: ann, password: correct horse battery, role: trader}]
     PasswordChange:
       type: object
       additionalProperties: false
@@ -3122,6 +3126,7 @@ components:
         password: {type: string, maxLength: 1000, description: The current password}
         newPassword: {type: string, maxLength: 1000, description: A new password has 12 to 128 characters}
         keepKeys: {type: boolean, default: false, description: Whether your API keys stay valid}
+      examples: [{password: correct horse battery, newPassword: another password}]
     User:
       description: Lists of users have no sessions and no keyList. A new user has only user and role
       type: object
@@ -3136,6 +3141,7 @@ components:
         sessions: {type: integer, format: int64, description: Number of sessions}
         keyList: {type: array, items: {$ref: '#/components/schemas/Key'}}
         firm: {type: integer, format: int64, description: Number of the firm. Only for its members}
+      examples: [{user: ann, role: trader}]
     Users:
       type: object
       required: [total, users]
@@ -3143,12 +3149,14 @@ components:
         total: {type: integer, format: int64, description: Number of all users}
         users: {type: array, items: {$ref: '#/components/schemas/User'}}
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+      examples: [{total: 34, users: [{user: ann, role: trader, creationTime: 1772461800000000, enabled: true, keys: 1, account: 1}], next: '1'}]
     RoleChange:
       type: object
       additionalProperties: false
       required: [role]
       properties:
         role: {type: string, enum: [trader, operator, auditor]}
+      examples: [{role: auditor}]
     UserChange:
       type: object
       additionalProperties: false
@@ -3156,27 +3164,33 @@ components:
       properties:
         enabled: {type: boolean, description: Whether the user can log in and use its keys}
         reason: {type: string, maxLength: 500, description: Text for the audit log}
+      examples: [{enabled: false}]
     PasswordReset:
       type: object
       additionalProperties: false
       properties:
         newPassword: {type: string, maxLength: 1000, description: 'If it is absent, the server generates a password and returns it'}
         keepKeys: {type: boolean, default: false, description: Whether the API keys of the user stay valid}
+      examples: [{keepKeys: true}]
     NewPassword:
       type: object
       properties:
         password: {type: string, description: The generated password. Missing if the request had a password}
+      examples: [{password: GENERATED-PASSWORD}]
     SessionsEnded:
       type: object
       required: [endedSessions]
       properties:
         endedSessions: {type: integer, format: int64}
+      examples: [{endedSessions: 1}]
     Audit:
       type: object
       required: [entries]
       properties:
         entries: {type: array, items: {$ref: '#/components/schemas/AuditEntry'}}
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+      examples: [{entries: [{number: 90, time: 1772461800000000, user: operator, role: operator, credential: 'session:KOd1TryW', address: 192.0.2.7, call: haltMarket,
+              parameters: {halted: true}, status: 200, oldValue: {halted: false}, newValue: {halted: true}}], next: '90'}]
     AuditEntry:
       type: object
       required: [number, time, user, role, credential, address, call, parameters]
@@ -3203,12 +3217,14 @@ components:
         next: {type: string, description: Use it as after for the next check. Missing if there are no more entries}
         broken: {type: integer, format: int64, description: Number of the first entry that is not as it was written}
         fault: {type: string, description: What is wrong}
+      examples: [{intact: true, last: 399, hash: D-7QGrUmlccu1L1lXIwG3UT29FbY9s0WHIem93Nj-Lc}]
     Refresh:
       type: object
       additionalProperties: false
       required: [refreshToken]
       properties:
         refreshToken: {type: string, maxLength: 256, description: The newest refresh token of the session}
+      examples: [{refreshToken: REFRESH-TOKEN}]
     Tokens:
       type: object
       required: [user, role, accessToken, tokenType, expiresInSeconds]
@@ -3219,12 +3235,14 @@ components:
         refreshToken: {type: string, description: 'Token that gets the next tokens, once. With the header Bourse-Page, it is in a cookie instead'}
         tokenType: {type: string, description: Always Bearer}
         expiresInSeconds: {type: integer, format: int64, description: Lifetime of the access token in seconds}
+      examples: [{user: ann, role: trader, accessToken: ACCESS-TOKEN, refreshToken: REFRESH-TOKEN, tokenType: Bearer, expiresInSeconds: 300}]
     EndedSessions:
       type: object
       required: [key, statement]
       properties:
         key: {type: string, description: 'Public key that verifies the list and access tokens, as base64url'}
         statement: {type: string, description: The list as a JSON Web Signature (Ed25519)}
+      examples: [{key: PUBLIC-KEY, statement: HEADER.PAYLOAD.SIGNATURE}]
     NewKey:
       type: object
       additionalProperties: false
@@ -3242,6 +3260,7 @@ components:
           maxItems: 20
           items: {type: string, minLength: 1, maxLength: 64}
         expireTime: {$ref: '#/components/schemas/Timestamp', minimum: 1, description: 'Default: the key does not expire'}
+      examples: [{label: bot, scopes: [read, trade], addresses: [192.0.2.0/24]}]
     Key:
       type: object
       required: [key, label, creationTime, scopes, addresses]
@@ -3257,6 +3276,7 @@ components:
       required: [keys]
       properties:
         keys: {type: array, items: {$ref: '#/components/schemas/Key'}}
+      examples: [{keys: [{key: pGfVReJPfp4FOPldDDyzbA, label: '', creationTime: 1700000000000000, scopes: [read], addresses: [192.0.2.0/24]}]}]
     KeyWithSecret:
       type: object
       required: [key, secret, label, creationTime, scopes, addresses]
@@ -3268,6 +3288,7 @@ components:
         scopes: {type: array, items: {type: string}}
         addresses: {type: array, items: {type: string}, description: Addresses from which the key can be used. Empty for all addresses}
         expireTime: {$ref: '#/components/schemas/Timestamp', description: 'Time from which the key is rejected. Missing if it does not expire'}
+      examples: [{key: pGfVReJPfp4FOPldDDyzbA, secret: SECRET, label: bot, creationTime: 1772461800000000, scopes: [read, trade], addresses: []}]
     NewOrder:
       type: object
       additionalProperties: false
@@ -3299,6 +3320,7 @@ components:
           default: cancel-resting
         clientOrderId: {$ref: '#/components/schemas/OwnId'}
         account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: An account of your firm. It takes precedence over the parameter}
+      examples: [{symbol: ACME, side: buy, orderType: limit, price: '10.05', quantity: '10', clientOrderId: rebalance 7}]
     Replacement:
       type: object
       additionalProperties: false
@@ -3306,6 +3328,7 @@ components:
         price: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new price'}
         quantity: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new total quantity, with the filled part'}
         stopPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new stop price of a waiting stop or oco order'}
+      examples: [{price: '10.10', quantity: '12'}]
     OrderAnswer:
       type: object
       required: [id, sequence]
@@ -3324,6 +3347,8 @@ components:
         cancelReason: {type: string, description: 'Reason why the open quantity was cancelled, such as requested or expired'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
         repeated: {type: boolean, description: True if the order was placed before. Otherwise missing}
+      examples: [{id: '16777216', clientOrderId: rebalance 7, symbol: ACME, creationTime: 1772461800000000, quantity: '10', filledQuantity: '0', remainingQuantity: '10',
+          status: new, sequence: 23, value: '0.00', fee: '0.00'}]
     OrderPreview:
       description: A rejected order has only the problem, and an accepted one all other fields
       type: object
@@ -3341,6 +3366,8 @@ components:
         fee: {$ref: '#/components/schemas/DecimalText', description: 'Fee of the trades'}
         total: {$ref: '#/components/schemas/DecimalText', description: 'Value plus fee for a buy, and minus fee for a sell'}
         held: {$ref: '#/components/schemas/DecimalText', description: 'Money that a buy needs, or shares that a sell needs'}
+      examples: [{accepted: true, quantity: '3.0', filledQuantity: '2.0', remainingQuantity: '1.0', cancelledQuantity: '0.0', fills: [{price: '100.00',
+              quantity: '1.0'}], value: '201.000', fee: '0.402', averagePrice: '100.50', total: '201.402', held: '303.606'}]
     PreviewFill:
       type: object
       required: [price, quantity]
@@ -3353,6 +3380,8 @@ components:
       required: [commands]
       properties:
         commands: {type: array, minItems: 1, maxItems: 20, items: {$ref: '#/components/schemas/BatchCommand'}}
+      examples: [{commands: [{cancel: {id: 'client:bid 1'}}, {place: {symbol: ACME, side: buy, orderType: limit, price: '10.00', quantity: '10', clientOrderId: bid
+                  2}}]}]
     BatchCommand:
       description: Has exactly one of its fields
       type: object
@@ -3383,6 +3412,7 @@ components:
       required: [results]
       properties:
         results: {type: array, items: {$ref: '#/components/schemas/BatchResult'}}
+      examples: [{results: [{status: 200, order: {id: '553648159', status: cancelled, filledQuantity: '0.0', cancelledQuantity: '1.0', sequence: 87, clientOrderId: order-30}}]}]
     BatchResult:
       type: object
       required: [status]
@@ -3396,12 +3426,14 @@ components:
       required: [seconds]
       properties:
         seconds: {type: integer, format: int64, minimum: 0, maximum: 86400, description: Time until the cancellation. 0 turns the switch off}
+      examples: [{seconds: 30}]
     CancelTime:
       type: object
       required: [time]
       properties:
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of the exchange'}
         cancelTime: {$ref: '#/components/schemas/Timestamp', description: Time of the cancellation. Missing if the switch is off}
+      examples: [{time: 1772461800000000, cancelTime: 1772461830000000}]
     CancelAnswer:
       type: object
       required: [id, status, sequence]
@@ -3412,12 +3444,14 @@ components:
         filledQuantity: {$ref: '#/components/schemas/DecimalText'}
         cancelledQuantity: {$ref: '#/components/schemas/DecimalText'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+      examples: [{id: '16777216', status: cancelled, filledQuantity: '0.0', cancelledQuantity: '5.0', sequence: 19}]
     Cancelled:
       type: object
       required: [cancelledOrders, sequence]
       properties:
         cancelledOrders: {type: integer, format: int64}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+      examples: [{cancelledOrders: 1, sequence: 48}]
     Order:
       type: object
       required: [id, symbol, side, orderType, timeInForce, postOnly, quantity, filledQuantity, remainingQuantity, status, creationTime, updateTime]
@@ -3457,6 +3491,9 @@ components:
         creationTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of creation'}
         updateTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of the last change'}
         account: {type: integer, format: int64, description: Account number. Only for accounts of firms}
+      examples: [{id: '16777216', symbol: ACME, side: sell, orderType: limit, timeInForce: gtc, postOnly: false, quantity: '100.0', filledQuantity: '0.6',
+          remainingQuantity: '99.4', status: new, creationTime: 1798291350918174, updateTime: 1798291357187257, price: '1.05', clientOrderId: offer,
+          value: '0.630', fee: '0.000', averagePrice: '1.05'}]
     Orders:
       type: object
       required: [orders, sequence]
@@ -3464,6 +3501,9 @@ components:
         orders: {type: array, items: {$ref: '#/components/schemas/Order'}}
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
+      examples: [{orders: [{id: '16777216', symbol: ACME, side: buy, orderType: limit, timeInForce: gtc, postOnly: false, quantity: '1.0', filledQuantity: '0.0',
+              remainingQuantity: '0.0', status: cancelled, creationTime: 1700000000000000, updateTime: 1700000000000000, price: '0.05', value: '0.000',
+              fee: '0.000', cancelReason: kill-switch}], sequence: 28}]
     Execution:
       type: object
       required: [id, orderId, symbol, side, time, sequence, match, orderType, price, quantity, remainingQuantity, value, fee, liquidity]
@@ -3492,6 +3532,8 @@ components:
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
         forgotten: {type: integer, format: int64, description: Events up to this sequence are no longer stored}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
+      examples: [{events: [{sequence: 18, time: 1700000011000000, orderId: '33554433', symbol: ACME, side: buy, event: accepted, orderType: limit, timeInForce: gtc,
+              postOnly: false, quantity: '3.0', price: '50.00'}], forgotten: 0, sequence: 23}]
     AccountEvent:
       description: The optional fields depend on the event. docs/reference/protocol/exchange-ws.md lists them
       type: object
@@ -3542,6 +3584,8 @@ components:
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
         forgotten: {type: integer, format: int64, description: Executions up to this sequence are no longer stored}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
+      examples: [{executions: [{id: '44', orderId: '134217729', symbol: ACME, side: buy, time: 1700000000000000, sequence: 44, match: '3', orderType: limit,
+              price: '10.05', quantity: '2.5', remainingQuantity: '0.0', value: '25.125', fee: '0.050', liquidity: taker}], forgotten: 0, sequence: 45}]
     Balance:
       type: object
       required: [asset, available, held]
@@ -3563,6 +3607,8 @@ components:
         firm: {type: integer, format: int64, description: Number of the firm}
         block: {type: boolean, description: Whether the account allocates its trades}
         unallocated: {type: array, items: {$ref: '#/components/schemas/Unallocated'}, description: Only for block accounts}
+      examples: [{account: 3, verification: verified, killed: true, closed: false, balances: [{asset: USD, available: '1000000.000', held: '0.000'}],
+          sequence: 26}]
     FirmTerms:
       type: object
       additionalProperties: false
@@ -3570,6 +3616,7 @@ components:
       properties:
         name: {$ref: '#/components/schemas/OwnId'}
         maxAccounts: {type: integer, format: int64, minimum: 0, maximum: 2000000, description: Maximum number of accounts. Closed ones count}
+      examples: [{name: Broker, maxAccounts: 2}]
     Firm:
       type: object
       required: [firm, name, accounts, maxAccounts, killed]
@@ -3579,11 +3626,13 @@ components:
         accounts: {type: integer, format: int64, description: Number of accounts}
         maxAccounts: {type: integer, format: int64}
         killed: {type: boolean}
+      examples: [{firm: 2000000, name: Broker, accounts: 0, maxAccounts: 2, killed: false}]
     Firms:
       type: object
       required: [firms]
       properties:
         firms: {type: array, items: {$ref: '#/components/schemas/Firm'}}
+      examples: [{firms: [{firm: 2000000, name: Broker, accounts: 0, maxAccounts: 2, killed: false}]}]
     NewFirmAccount:
       type: object
       additionalProperties: false
@@ -3597,6 +3646,7 @@ components:
       required: [accounts]
       properties:
         accounts: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/NewFirmAccount'}}
+      examples: [{accounts: [{name: Ada}]}]
     FirmAccount:
       type: object
       required: [account, name, firm, block, verification, killed, closed]
@@ -3617,6 +3667,8 @@ components:
         role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
         accounts: {type: array, items: {$ref: '#/components/schemas/FirmAccount'}}
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+      examples: [{firm: 2000000, name: North, role: admin, accounts: [{account: 2000001, name: Ada, firm: 2000000, block: false, verification: verified,
+              killed: false, closed: false}]}]
     FirmResult:
       type: object
       required: [status]
@@ -3630,6 +3682,7 @@ components:
       required: [results]
       properties:
         results: {type: array, items: {$ref: '#/components/schemas/FirmResult'}}
+      examples: [{results: [{status: 201, account: {account: 2000001, name: a, firm: 2000000, block: false, verification: verified, killed: false, closed: false}}]}]
     FirmMemberChange:
       type: object
       additionalProperties: false
@@ -3638,6 +3691,7 @@ components:
         role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
         accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Only these accounts}
         allAccounts: {type: boolean, description: Ends the restriction if accounts is missing}
+      examples: [{role: viewer}]
     NewFirmMember:
       type: object
       additionalProperties: false
@@ -3647,6 +3701,7 @@ components:
         password: {type: string, maxLength: 1000, description: A new password has 12 to 128 characters}
         role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
         accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Only these accounts. Missing for the whole firm}
+      examples: [{user: broker, password: correct horse battery, role: trader}]
     FirmMember:
       type: object
       required: [user, firm, role]
@@ -3655,11 +3710,13 @@ components:
         firm: {type: integer, format: int64, description: Number of the firm}
         role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
         accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Only these accounts. Missing for the whole firm}
+      examples: [{user: broker, firm: 2000000, role: trader}]
     FirmMembers:
       type: object
       required: [members]
       properties:
         members: {type: array, items: {$ref: '#/components/schemas/FirmMember'}}
+      examples: [{members: [{user: broker, firm: 2000000, role: trader}]}]
     Unallocated:
       type: object
       required: [symbol, side, quantity, value, fee, averagePrice]
@@ -3687,6 +3744,7 @@ components:
         symbol: {type: string, minLength: 1, maxLength: 16}
         side: {type: string, enum: [buy, sell]}
         allocations: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/NewAllocation'}}
+      examples: [{account: 2000003, symbol: ACME, side: buy, allocations: [{receiver: 2000001, quantity: '20', reference: for-ada}]}]
     GiveUpAnswer:
       type: object
       additionalProperties: false
@@ -3694,6 +3752,7 @@ components:
       properties:
         status: {type: string, enum: [booked, refused, cancelled]}
         receiver: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: The account that gets the trades. Needed for booked}
+      examples: [{status: booked, receiver: 2000005}]
     Allocation:
       type: object
       required: [id, reference, firm, account, receiver, status, symbol, side, quantity, value, fee, averagePrice]
@@ -3711,6 +3770,8 @@ components:
         fee: {$ref: '#/components/schemas/DecimalText'}
         averagePrice: {$ref: '#/components/schemas/DecimalText'}
         repeated: {type: boolean, description: True if the request was made before}
+      examples: [{id: '42', reference: for-cleo, firm: 2000000, account: 2000003, receiver: 2000005, status: booked, symbol: ACME, side: buy, quantity: '10',
+          value: '1006.67', fee: '1.01', averagePrice: '100.667'}]
     Allocations:
       type: object
       required: [allocations, sequence]
@@ -3718,12 +3779,15 @@ components:
         allocations: {type: array, items: {$ref: '#/components/schemas/Allocation'}}
         sequence: {type: integer, format: int64}
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+      examples: [{allocations: [{id: '42', reference: for-cleo, firm: 2000000, account: 2000003, receiver: 2000004, status: pending, symbol: ACME, side: buy,
+              quantity: '10', value: '1006.67', fee: '1.01', averagePrice: '100.667'}], sequence: 42}]
     KillSwitch:
       type: object
       additionalProperties: false
       required: [engaged]
       properties:
         engaged: {type: boolean, description: 'true engages the kill switch, false releases it'}
+      examples: [{engaged: true}]
     IdentityDocument:
       type: object
       additionalProperties: false
@@ -3741,23 +3805,27 @@ components:
       required: [content]
       properties:
         content: {type: string, minLength: 1, description: The file as Base64}
+      examples: [{content: YSBzY2FuIG9mIHRoZSBwYXNzcG9ydCBvZiBncmV0YQ==}]
     PreferenceNames:
       type: object
       required: [names]
       properties:
         names: {type: array, items: {type: string}}
+      examples: [{names: [layouts]}]
     Preference:
       type: object
       required: [name]
       properties:
         name: {type: string}
         content: {type: string, description: JSON as text}
+      examples: [{name: layouts, content: '{}'}]
     PreferenceContent:
       type: object
       additionalProperties: false
       required: [content]
       properties:
         content: {type: string, minLength: 1, maxLength: 65536, description: JSON as text}
+      examples: [{content: '{"density": "compact"}'}]
     FileStored:
       type: object
       required: [fileName, bytes, sha256]
@@ -3765,6 +3833,7 @@ components:
         fileName: {type: string}
         bytes: {type: integer, format: int64}
         sha256: {type: string}
+      examples: [{fileName: passport.pdf, bytes: 31, sha256: abe5d556a0ac4c95986b86f3d306f93aca9c8433474e78fb50ff8b341d11f884}]
     DocumentFile:
       type: object
       required: [type, fileName, content]
@@ -3772,6 +3841,7 @@ components:
         type: {type: string, description: Such as passport}
         fileName: {type: string}
         content: {type: string, description: The file as Base64}
+      examples: [{type: passport, fileName: passport.pdf, content: YSBzY2FuIG9mIHRoZSBwYXNzcG9ydCBvZiBncmV0YQ==}]
     DocumentKept:
       type: object
       required: [type, country, expires, fileName, bytes, sha256]
@@ -3788,6 +3858,7 @@ components:
       required: [documents]
       properties:
         documents: {type: array, minItems: 1, maxItems: 10, items: {$ref: '#/components/schemas/IdentityDocument'}}
+      examples: [{documents: [{type: passport, country: CH, expires: '2030-01-31', fileName: passport.pdf, bytes: 4711, sha256: 0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a}]}]
     Position:
       type: object
       required: [symbol, quantity, boughtQuantity, boughtValue, soldQuantity, soldValue, openBuyQuantity, openSellQuantity, fees,
@@ -3830,6 +3901,10 @@ components:
         totals: {type: array, items: {$ref: '#/components/schemas/PositionTotal'}, description: Sums for each quote asset}
         since: {type: integer, format: int64, description: 'Only trades after this sequence are counted, or all trades if it is 0. Open orders are complete'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
+      examples: [{positions: [{symbol: ACME, quantity: '1000.0', boughtQuantity: '0.0', boughtValue: '0.000', soldQuantity: '0.0', soldValue: '0.000',
+              openBuyQuantity: '10.0', openSellQuantity: '0.0', fees: '0.000', asset: USD, cost: '0.000', value: '0.000', realisedProfit: '0.000',
+              unrealisedProfit: '0.000', dayProfit: '0.000'}], totals: [{asset: USD, cost: '0.000', value: '0.000', realisedProfit: '0.000',
+              unrealisedProfit: '0.000', dayProfit: '0.000', cash: '1000000.000', equity: '1000000.000'}], since: 0, sequence: 46}]
     Deposit:
       type: object
       additionalProperties: false
@@ -3839,6 +3914,7 @@ components:
         asset: {type: string, minLength: 1, maxLength: 16, description: Symbol of the asset}
         amount: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: amount in units of the asset'}
         reference: {$ref: '#/components/schemas/OwnId'}
+      examples: [{account: 1, asset: USD, amount: '1000000.00', reference: first deposit}]
     Withdrawal:
       type: object
       additionalProperties: false
@@ -3847,6 +3923,7 @@ components:
         asset: {type: string, minLength: 1, maxLength: 16, description: Symbol of the asset}
         amount: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: amount in units of the asset'}
         reference: {$ref: '#/components/schemas/OwnId'}
+      examples: [{asset: USD, amount: '25.00', reference: rent of May}]
     Transfer:
       type: object
       required: [id, account, type, status, asset, amount, reference, creationTime, updateTime]
@@ -3862,6 +3939,8 @@ components:
         updateTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of the last change'}
         reason: {type: string, description: Reason for the last change. Missing if none was given}
         corrects: {type: string, description: Id of the transfer that this one corrects. Otherwise missing}
+      examples: [{id: '22', account: 1, type: withdrawal, status: approved, asset: USD, amount: '1000000.000', reference: USD-out, creationTime: 1700000000000000,
+          updateTime: 1700000000000000}]
     Transfers:
       type: object
       required: [transfers, sequence]
@@ -3869,6 +3948,8 @@ components:
         transfers: {type: array, items: {$ref: '#/components/schemas/Transfer'}}
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
+      examples: [{transfers: [{id: '33', account: 0, type: withdrawal, status: paid, asset: USD, amount: '3.000', reference: May, creationTime: 1700000000000000,
+              updateTime: 1700000000000000}], sequence: 35}]
     TransferChange:
       type: object
       additionalProperties: false
@@ -3876,6 +3957,7 @@ components:
       properties:
         status: {type: string, enum: [approved, paid, refused]}
         reason: {type: string, pattern: '^[ -~]{1,36}$', description: a text of 1 to 36 printable ASCII characters that the owner of the account sees}
+      examples: [{status: approved}]
     Correction:
       type: object
       additionalProperties: false
@@ -3884,17 +3966,20 @@ components:
         type: {type: string, enum: [deposit, withdrawal], description: deposit adds to the account and withdrawal takes from it}
         amount: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: amount in units of the asset'}
         reference: {$ref: '#/components/schemas/OwnId'}
+      examples: [{type: withdrawal, amount: '999000', reference: 1000 and not 1000000}]
     ApprovalLimit:
       type: object
       additionalProperties: false
       required: [amount]
       properties:
         amount: {type: string, x-also: number, pattern: '^\d{1,20}(\.\d{1,20})?$', description: 'a decimal number, or 0 if an operator approves each transfer'}
+      examples: [{amount: '10000'}]
     ApprovalLimitSet:
       type: object
       required: [amount]
       properties:
         amount: {$ref: '#/components/schemas/DecimalText'}
+      examples: [{amount: '10000.00'}]
     ApprovalLimitChanged:
       type: object
       required: [asset, before, after, sequence]
@@ -3903,6 +3988,7 @@ components:
         before: {$ref: '#/components/schemas/ApprovalLimitSet'}
         after: {$ref: '#/components/schemas/ApprovalLimitSet'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+      examples: [{asset: USD, before: {amount: '0.00'}, after: {amount: '10000.00'}, sequence: 18}]
     Transferred:
       type: object
       required: [id, account, type, status, asset, amount, reference, creationTime, updateTime, available, held, sequence]
@@ -3922,6 +4008,8 @@ components:
         held: {$ref: '#/components/schemas/DecimalText', description: Balance that is reserved for open orders and withdrawals}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
         repeated: {type: boolean, description: True if the transfer was made before. Otherwise missing}
+      examples: [{id: '10', account: 1, type: deposit, status: paid, asset: USD, amount: '1000000.000', reference: '1', creationTime: 1700000000000000,
+          updateTime: 1700000000000000, available: '1000000.000', held: '0.000', sequence: 10}]
     Verification:
       type: object
       required: [account, verification, since, user, documents]
@@ -3932,6 +4020,8 @@ components:
         since: {$ref: '#/components/schemas/Timestamp', description: 'Time of the request or decision'}
         user: {type: string, description: Owner of the account}
         documents: {type: array, items: {$ref: '#/components/schemas/DocumentKept'}}
+      examples: [{account: 4, verification: pending, since: 1700000000000000, user: dora, documents: [{type: passport, country: CH, expires: '2030-01-31',
+              fileName: passport.pdf, bytes: 4711, sha256: 0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a}]}]
     Verifications:
       type: object
       required: [total, verifications]
@@ -3939,6 +4029,8 @@ components:
         total: {type: integer, format: int64, description: Number of all accounts that wait}
         verifications: {type: array, items: {$ref: '#/components/schemas/Verification'}}
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+      examples: [{total: 1, verifications: [{account: 4, verification: pending, since: 1700000000000000, user: dora, documents: [{type: passport, country: CH,
+                  expires: '2030-01-31', fileName: passport.pdf, bytes: 4711, sha256: 0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a}]}]}]
     Decision:
       type: object
       additionalProperties: false
@@ -3946,17 +4038,20 @@ components:
       properties:
         decision: {type: string, enum: [verified, rejected, suspended]}
         reason: {type: string, maxLength: 500, description: Text that is stored with the decision. The trader sees the reason of a rejection}
+      examples: [{decision: verified}]
     Asset:
       type: object
       required: [symbol, decimals]
       properties:
         symbol: {type: string, minLength: 1, maxLength: 16, description: Such as USD}
         decimals: {type: integer, format: int64, minimum: 0, maximum: 18, description: 'Decimals of an amount, such as 2 for cents'}
+      examples: [{symbol: USD, decimals: 3}]
     Assets:
       type: object
       required: [assets]
       properties:
         assets: {type: array, items: {$ref: '#/components/schemas/Asset'}}
+      examples: [{assets: [{symbol: USD, decimals: 3}]}]
     NewInstrument:
       type: object
       additionalProperties: false
@@ -3971,17 +4066,21 @@ components:
         takerFeeBps: {$ref: '#/components/schemas/Whole', description: 'a whole number from 0 to 10000: basis points of the value. Default: 0'}
         referencePrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: first centre of the price band'}
         matchingPolicy: {$ref: '#/components/schemas/MatchingPolicy'}
+      examples: [{symbol: ACME, base: ACME, quote: USD, tickSize: '0.05', lotSize: '0.1', makerFeeBps: 10, takerFeeBps: 20}]
     Instruments:
       type: object
       required: [instruments]
       properties:
         instruments: {type: array, items: {$ref: '#/components/schemas/Instrument'}}
+      examples: [{instruments: [{symbol: ACME, base: ACME, quote: USD, lotSize: '0.1', makerFeeBps: 10, takerFeeBps: 20, matchingPolicy: price-time, phase: continuous,
+              delisted: false, tickSize: '0.05'}]}]
     PhaseChange:
       type: object
       additionalProperties: false
       required: [phase]
       properties:
         phase: {type: string, enum: [pre-open, opening-auction, continuous, halted, closing-auction, closed, volatility-auction]}
+      examples: [{phase: continuous}]
     DayOverride:
       type: object
       additionalProperties: false
@@ -3991,12 +4090,14 @@ components:
         reason: {type: string, minLength: 1, maxLength: 80, description: ASCII text for the records of the exchange}
         seconds: {$ref: '#/components/schemas/Whole', description: 'a whole number from 1 to 86400, only for extend'}
         date: {type: string, minLength: 10, maxLength: 10, description: 'Date such as 2026-12-24, only for holiday'}
+      examples: [{action: extend, seconds: 1800, reason: late start}]
     ConfigurationInForce:
       type: object
       required: [version, values]
       properties:
         version: {type: integer, format: int64, description: Number of changes so far}
         values: {type: array, items: {$ref: '#/components/schemas/ConfigurationValue'}}
+      examples: [{version: 3, values: [{key: participants.rate, value: '200'}]}]
     ConfigurationValue:
       type: object
       required: [key]
@@ -4010,12 +4111,14 @@ components:
       properties:
         values: {type: array, minItems: 1, maxItems: 500, items: {$ref: '#/components/schemas/ConfigurationValue'}}
         version: {$ref: '#/components/schemas/Whole', description: The version that you have seen}
+      examples: [{version: 3, values: [{key: participants.rate, value: '500'}]}]
     ConfigurationAnswer:
       type: object
       required: [version, notes]
       properties:
         version: {type: integer, format: int64, description: Version after the change}
         notes: {type: array, items: {type: string}, description: A sentence for each value that does not take effect at once}
+      examples: [{version: 4, notes: []}]
     ConfigurationHistory:
       type: object
       required: [changes]
@@ -4039,12 +4142,14 @@ components:
                     before: {type: string, description: The old value. Missing if it had the default}
                     after: {type: string, description: The new value. Missing if it has the default again}
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+      examples: [{changes: [{version: 4, time: 1772461800000000, author: operator, values: [{key: participants.rate, before: '200', after: '500'}]}]}]
     KillRequest:
       type: object
       additionalProperties: false
       required: [process]
       properties:
         process: {type: string, minLength: 1, maxLength: 253, description: 'Name of a process, such as state-1'}
+      examples: [{process: state-1}]
     SystemMap:
       type: object
       required: [time, processes, exchange, servers, engines, safe, partitions, failovers]
@@ -4057,6 +4162,9 @@ components:
         safe: {type: boolean, description: Whether all data of the analysis has its copies}
         partitions: {type: array, items: {$ref: '#/components/schemas/PartitionOwner'}}
         failovers: {type: array, items: {$ref: '#/components/schemas/Failover'}}
+      examples: [{time: 1772461800000000, processes: [], exchange: [{process: exchange-1, leader: true, sequence: 4711}], servers: [{name: Redis, up: true, reason: ''}],
+          engines: [], safe: true, partitions: [], failovers: [{group: state, from: state-1, to: state-2, partitions: 9, time: 1772461800000000,
+              durationMicros: 800000}]}]
     SystemProcess:
       type: object
       required: [name, state, groups, version, pid, started, killable, checks]
@@ -4116,6 +4224,7 @@ components:
       properties:
         time: {$ref: '#/components/schemas/Timestamp'}
         meters: {type: array, items: {$ref: '#/components/schemas/MeterTotal'}}
+      examples: [{time: 1700000000000000, meters: []}]
     MeterTotal:
       type: object
       required: [meter, kind, meaning, value, processes]
@@ -4132,6 +4241,7 @@ components:
         time: {$ref: '#/components/schemas/Timestamp'}
         seconds: {type: integer, format: int64}
         hops: {type: array, items: {$ref: '#/components/schemas/HopLatency'}}
+      examples: [{time: 1700000000000000, seconds: 10, hops: []}]
     HopLatency:
       type: object
       required: [hop, flow, kind, meaning, messages, nanos, late, lost]
@@ -4161,11 +4271,13 @@ components:
         windowMicros: {type: integer, format: int64}
         peak: {type: integer, format: int64, description: Highest count}
         counts: {type: array, items: {type: integer, format: int64}}
+      examples: [{hop: match, start: 1699999990000000, windowMicros: 5000, peak: 0, counts: [0]}]
     Breaches:
       type: object
       required: [breaches]
       properties:
         breaches: {type: array, items: {$ref: '#/components/schemas/Breach'}}
+      examples: [{breaches: []}]
     Breach:
       type: object
       required: [process, late, thresholdNanos, traffic]
@@ -4174,6 +4286,8 @@ components:
         late: {$ref: '#/components/schemas/Passage'}
         thresholdNanos: {type: integer, format: int64}
         traffic: {type: array, items: {$ref: '#/components/schemas/Passage'}}
+      examples: [{process: gateway-1, late: {time: 1772461800000000, hop: exchange.command, nanos: 12000000, items: 1, partition: -1, sequence: 4711},
+          thresholdNanos: 10000000, traffic: []}]
     Passage:
       type: object
       required: [time, hop, nanos, items, partition, sequence]
@@ -4189,6 +4303,7 @@ components:
       required: [kills]
       properties:
         kills: {type: array, items: {$ref: '#/components/schemas/Kill'}}
+      examples: [{kills: []}]
     Kill:
       type: object
       required: [number, time, process, user, outcome]
@@ -4198,6 +4313,8 @@ components:
         process: {type: string}
         user: {type: string}
         outcome: {$ref: '#/components/schemas/KillOutcome'}
+      examples: [{number: 1, time: 1772461800000000, process: state-1, user: operator, outcome: {state: recovering, restartMicros: 0, streams: [], increases: [],
+            failovers: []}}]
     KillOutcome:
       type: object
       required: [state, restartMicros, streams, increases, failovers]
@@ -4233,6 +4350,7 @@ components:
         date: {type: string, description: 'Trading day, such as 2026-12-24'}
         phase: {type: string, enum: [pre-open, opening-auction, continuous, halted, closing-auction, closed]}
         days: {type: array, items: {$ref: '#/components/schemas/CalendarDay'}}
+      examples: [{time: 1772461800000000, calendar: '', date: '2026-03-02', phase: continuous, days: [{date: '2026-03-02', phases: [{phase: closed, time: 1772485200000000}]}]}]
     CalendarDay:
       description: Only phases that are still to come
       type: object
@@ -4259,6 +4377,7 @@ components:
         maxOrderUnits: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number or null: value of an order in smallest units'}
         maxPositionLots: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number or null: owned lots and open buy orders'}
         maxDayLots: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number or null: traded and open lots in a day'}
+      examples: [{maxPositionLots: 20}]
     AccountLimitsSet:
       type: object
       required: [maxOpenOrders, maxOrdersPerSecond, maxOrderLots, maxOrderUnits, maxPositionLots, maxDayLots]
@@ -4276,6 +4395,8 @@ components:
         account: {type: integer, format: int64, description: Account number}
         limits: {$ref: '#/components/schemas/AccountLimitsSet'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
+      examples: [{account: 1, limits: {maxOpenOrders: '1', maxOrdersPerSecond: null, maxOrderLots: null, maxOrderUnits: null, maxPositionLots: null, maxDayLots: null},
+          sequence: 21}]
     AccountLimitsChanged:
       type: object
       required: [account, before, after, sequence]
@@ -4284,6 +4405,9 @@ components:
         before: {$ref: '#/components/schemas/AccountLimitsSet'}
         after: {$ref: '#/components/schemas/AccountLimitsSet'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+      examples: [{before: {maxOpenOrders: null, maxOrdersPerSecond: null, maxOrderLots: null, maxOrderUnits: null, maxPositionLots: null, maxDayLots: null},
+          after: {maxOpenOrders: null, maxOrdersPerSecond: null, maxOrderLots: null, maxOrderUnits: null, maxPositionLots: '20', maxDayLots: null},
+          account: 2000001, sequence: 23}]
     Closed:
       type: object
       required: [closed]
@@ -4297,6 +4421,7 @@ components:
         before: {$ref: '#/components/schemas/Closed'}
         after: {$ref: '#/components/schemas/Closed'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+      examples: [{account: 1, before: {closed: false}, after: {closed: true}, sequence: 30}]
     Limits:
       description: Maximum values for each account. Quantities are in units of the base asset
       type: object
@@ -4306,6 +4431,7 @@ components:
         maxOrderValue: {$ref: '#/components/schemas/Limit', description: 'a decimal number or null: value of an order in the quote asset'}
         maxPosition: {$ref: '#/components/schemas/Limit', description: 'a decimal number or null: owned quantity and open buy orders'}
         maxDayVolume: {$ref: '#/components/schemas/Limit', description: 'a decimal number or null: traded and open quantity in a day'}
+      examples: [{maxOrderQuantity: '10', maxOrderValue: '500'}]
     LimitsSet:
       type: object
       required: [maxOrderQuantity, maxOrderValue, maxPosition, maxDayVolume]
@@ -4322,12 +4448,15 @@ components:
         before: {$ref: '#/components/schemas/LimitsSet'}
         after: {$ref: '#/components/schemas/LimitsSet'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+      examples: [{symbol: ACME, before: {maxOrderQuantity: null, maxOrderValue: null, maxPosition: null, maxDayVolume: null}, after: {maxOrderQuantity: '10.0',
+            maxOrderValue: '500.000', maxPosition: null, maxDayVolume: null}, sequence: 16}]
     Fees:
       type: object
       additionalProperties: false
       properties:
         makerFeeBps: {$ref: '#/components/schemas/Whole', description: 'a whole number from 0 to 10000: basis points of the value'}
         takerFeeBps: {$ref: '#/components/schemas/Whole', description: 'a whole number from 0 to 10000: basis points of the value'}
+      examples: [{takerFeeBps: 100}]
     FeesSet:
       description: A maker order was in the book before, a taker order trades on arrival. Both sides of an auction pay the maker fee
       type: object
@@ -4343,6 +4472,7 @@ components:
         before: {$ref: '#/components/schemas/FeesSet'}
         after: {$ref: '#/components/schemas/FeesSet'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+      examples: [{symbol: ACME, before: {makerFeeBps: 10, takerFeeBps: 20}, after: {makerFeeBps: 10, takerFeeBps: 100}, sequence: 16}]
     MatchingPolicy:
       description: Decides which of the orders at one price trade. The default is price-time
       type: string
@@ -4352,6 +4482,7 @@ components:
       required: [matchingPolicy]
       properties:
         matchingPolicy: {$ref: '#/components/schemas/MatchingPolicy'}
+      examples: [{matchingPolicy: pro-rata}]
     MatchingPolicyChanged:
       type: object
       required: [symbol, before, after, sequence]
@@ -4360,6 +4491,7 @@ components:
         before: {$ref: '#/components/schemas/MatchingPolicySet'}
         after: {$ref: '#/components/schemas/MatchingPolicySet'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+      examples: [{symbol: ACME, before: {matchingPolicy: price-time}, after: {matchingPolicy: pro-rata}, sequence: 20}]
     PriceBand:
       type: object
       additionalProperties: false
@@ -4367,6 +4499,7 @@ components:
         bandBps: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number from 1 to 10000, or null for no price band'}
         collarBps: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number from 1 to 10000, or null for no collar'}
         referencePrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: centre of the price band'}
+      examples: [{bandBps: 2000, collarBps: 500}]
     PriceBandSet:
       type: object
       required: [bandBps, collarBps, referencePrice]
@@ -4382,6 +4515,8 @@ components:
         before: {$ref: '#/components/schemas/PriceBandSet'}
         after: {$ref: '#/components/schemas/PriceBandSet'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+      examples: [{symbol: ACME, before: {bandBps: 2000, collarBps: 1000, referencePrice: null}, after: {bandBps: null, collarBps: null, referencePrice: null},
+          sequence: 6}]
     Rules:
       type: object
       required: [symbol, limits, fees, sequence]
@@ -4391,6 +4526,8 @@ components:
         fees: {$ref: '#/components/schemas/FeesSet'}
         priceBand: {$ref: '#/components/schemas/PriceBandSet', description: Missing if prices are not decimal numbers}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
+      examples: [{symbol: ACME, limits: {maxOrderQuantity: null, maxOrderValue: '500.000', maxPosition: '0.0', maxDayVolume: null}, fees: {makerFeeBps: 10,
+            takerFeeBps: 20}, priceBand: {bandBps: 2000, collarBps: 1000, referencePrice: null}, sequence: 25}]
     InstrumentCancelled:
       type: object
       required: [symbol, cancelledOrders, sequence]
@@ -4398,6 +4535,7 @@ components:
         symbol: {type: string}
         cancelledOrders: {type: integer, format: int64}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+      examples: [{symbol: ACME, cancelledOrders: 2, sequence: 28}]
     DelistedFlag:
       type: object
       required: [delisted]
@@ -4412,17 +4550,20 @@ components:
         after: {$ref: '#/components/schemas/DelistedFlag'}
         cancelledOrders: {type: integer, format: int64}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+      examples: [{symbol: ACME, cancelledOrders: 1, before: {delisted: false}, after: {delisted: true}, sequence: 33}]
     Halt:
       type: object
       required: [halted]
       properties:
         halted: {type: boolean, description: Whether the whole market is halted}
+      examples: [{halted: true}]
     Market:
       type: object
       required: [halted, sequence]
       properties:
         halted: {type: boolean, description: Whether the whole market is halted}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
+      examples: [{halted: true, sequence: 21}]
     MarketChanged:
       type: object
       required: [instruments, before, after, sequence]
@@ -4431,6 +4572,7 @@ components:
         before: {$ref: '#/components/schemas/Halt'}
         after: {$ref: '#/components/schemas/Halt'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+      examples: [{instruments: 1, before: {halted: false}, after: {halted: true}, sequence: 19}]
     Capacities:
       description: Maximum numbers
       type: object
@@ -4441,6 +4583,7 @@ components:
         ordersPerAccount: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: open orders of an account'}
         accounts: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: accounts that were ever opened'}
         holdings: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: further assets of all accounts'}
+      examples: [{ordersPerAccount: 5000, accounts: 200000}]
     CapacitiesSet:
       type: object
       required: [orders, ordersPerSide, ordersPerAccount, accounts, holdings, sequence]
@@ -4451,6 +4594,7 @@ components:
         accounts: {type: integer, format: int64, description: Maximum of accounts that were ever opened}
         holdings: {type: integer, format: int64, description: 'Maximum of assets and instruments of all accounts, without the first asset of each account'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+      examples: [{orders: 250000, ordersPerSide: 125000, ordersPerAccount: 5000, accounts: 200000, holdings: 250000, sequence: 16}]
     DecimalText:
       description: Decimal number as text, such as "10.05"
       type: string
@@ -4467,6 +4611,8 @@ components:
         detail: {type: string, description: 'Sentence for people, which can change'}
         field: {type: string, description: 'Field, parameter or header with the error'}
         allowed: {type: string, description: Allowed values}
+      examples: [{type: 'about:blank', title: Bad Request, status: 400, code: invalid-field, detail: 'side is "up", allowed is one of [buy, sell]', field: side,
+          allowed: 'one of [buy, sell]'}]
     Instrument:
       description: Market data has the statistics of the day, but no fees and no matching policy. The analysis has only symbol, tickSize and lotSize
       type: object
@@ -4483,6 +4629,8 @@ components:
         matchingPolicy: {$ref: '#/components/schemas/MatchingPolicy'}
         delisted: {type: boolean, description: Whether the instrument is delisted permanently}
         day: {$ref: '#/components/schemas/DayStatistics'}
+      examples: [{symbol: ACME, base: ACME, quote: USD, lotSize: '0.1', makerFeeBps: 10, takerFeeBps: 20, matchingPolicy: price-time, phase: closed, delisted: false,
+          tickSize: '0.05'}]
     DayStatistics:
       description: Trades since the start of the trading day. Prices are missing before the first trade
       type: object
@@ -4564,6 +4712,8 @@ components:
         bids: {type: array, items: {$ref: '#/components/schemas/GlobalLevel'}, description: 'Highest price first'}
         asks: {type: array, items: {$ref: '#/components/schemas/GlobalLevel'}, description: 'Lowest price first'}
         venues: {type: array, items: {$ref: '#/components/schemas/RoutingVenue'}, description: 'All venues of the instrument'}
+      examples: [{symbol: ACME, time: 1700000006200000, bids: [], asks: [{price: '29.90', quantity: '2', venue: kraken, ageMicros: 40000}], venues: [
+            {venue: bourse, access: live, feeBps: 20, ageMicros: 0, latencyMicros: 0}]}]
     GlobalLevel:
       type: object
       required: [price, quantity, venue, ageMicros]
@@ -4601,6 +4751,7 @@ components:
         participationBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: 'For pov, the share of the volume in basis points'}
         displayQuantity: {$ref: '#/components/schemas/Positive', description: 'a quantity above 0 for each slice of an iceberg'}
         profile: {type: array, minItems: 1, maxItems: 96, items: {type: integer, format: int64, minimum: 0, maximum: 1000000000}, description: 'For vwap, weights of equal parts of the duration'}
+      examples: [{symbol: ACME, side: buy, quantity: '60', algorithm: twap, durationSeconds: 600, intervalSeconds: 1}]
     ParentOrderChange:
       type: object
       additionalProperties: false
@@ -4612,6 +4763,7 @@ components:
         participationBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: 'For pov, the share of the volume in basis points'}
         displayQuantity: {$ref: '#/components/schemas/Positive', description: 'a quantity above 0 for each slice of an iceberg'}
         paused: {type: boolean, description: 'True pauses the order, and false resumes it'}
+      examples: [{paused: true}]
     ParentOrder:
       type: object
       required: [id, account, user, symbol, side, algorithm, paper, quantity, startTime, endTime, status, working, decisions, filledQuantity, value, fee]
@@ -4641,23 +4793,34 @@ components:
         fee: {$ref: '#/components/schemas/DecimalText', description: 'Sum of the fees'}
         averagePrice: {$ref: '#/components/schemas/DecimalText', description: 'Rounded to 12 digits'}
         repeated: {type: boolean, description: 'Whether the order was sent before'}
+      examples: [{id: '1', account: 1, user: ann, symbol: ACME, side: buy, algorithm: twap, paper: false, quantity: '60.0', startTime: 1798291352150265,
+          endTime: 1798291952150265, intervalSeconds: 1, status: running, decisions: 1, filledQuantity: '0.1', value: '0.105', fee: '0', averagePrice: '1.05',
+          working: false}]
     ParentOrders:
       type: object
       required: [orders]
       properties:
         orders: {type: array, items: {$ref: '#/components/schemas/ParentOrder'}, description: 'Oldest first'}
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+      examples: [{orders: [{id: '1', account: 2, user: trader-0, symbol: ACME, side: buy, algorithm: twap, paper: false, quantity: '5.0', startTime: 1700000000100000,
+              endTime: 1700000600100000, intervalSeconds: 60, status: running, decisions: 1, filledQuantity: '0.5', value: '15', fee: '0.03',
+              averagePrice: '30', working: false}]}]
     ParentOrdersCancelled:
       type: object
       required: [cancelledOrders]
       properties:
         cancelledOrders: {type: integer, format: int64, description: 'Number of orders'}
+      examples: [{cancelledOrders: 3}]
     RoutingDecisions:
       type: object
       required: [decisions]
       properties:
         decisions: {type: array, items: {$ref: '#/components/schemas/RoutingDecision'}, description: 'Oldest first'}
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+      examples: [{decisions: [{time: 1700000006200000, rule: 1, mode: paper, side: buy, quantity: '5.0', lotSize: '0.1', latencyBps: 10, venues: [{venue: bourse,
+                  access: live, feeBps: 20, ageMicros: 0, latencyMicros: 0, levels: [{price: '30.00', quantity: '494.0'}]}], children: [{price: '29.90',
+                  quantity: '2.0', venue: kraken}], sequence: 42, number: 1, results: [{filledQuantity: '2.0', value: '59.8', fee: '0.2392',
+                  averagePrice: '29.9', status: done}], verified: true}]}]
     RoutingDecision:
       type: object
       required: [number, time, sequence, rule, mode, side, quantity, lotSize, latencyBps, venues, children, results, verified]
@@ -4700,6 +4863,7 @@ components:
       required: [name]
       properties:
         name: {type: string, maxLength: 32, pattern: '\S', description: a name that is not blank}
+      examples: [{name: Desk}]
     ChatRoom:
       type: object
       required: [id, name, members, sequence]
@@ -4708,12 +4872,14 @@ components:
         name: {type: string}
         members: {type: array, items: {type: string}, description: The owner is the first. Empty for the floor}
         sequence: {type: integer, format: int64, description: Number of the newest message}
+      examples: [{id: floor, name: Floor, members: [], sequence: 12}]
     ChatRooms:
       type: object
       required: [version, rooms]
       properties:
         version: {type: string}
         rooms: {type: array, items: {$ref: '#/components/schemas/ChatRoom'}}
+      examples: [{version: 5d1c, rooms: [{id: floor, name: Floor, members: [], sequence: 12}]}]
     NewChatMessage:
       type: object
       additionalProperties: false
@@ -4721,6 +4887,7 @@ components:
       properties:
         id: {type: string, minLength: 1, maxLength: 64, description: Unique among your messages}
         text: {type: string, maxLength: 500, pattern: '\S', description: a text that is not blank}
+      examples: [{id: '1', text: Good morning}]
     ChatMessage:
       type: object
       required: [sequence, time, user, kind, text]
@@ -4730,11 +4897,13 @@ components:
         user: {type: string}
         kind: {type: string, enum: [text, added, removed]}
         text: {type: string, description: The text or the name of the member}
+      examples: [{sequence: 12, time: 1772461800000000, user: ann, kind: text, text: Good morning}]
     ChatMessages:
       type: object
       required: [messages]
       properties:
         messages: {type: array, items: {$ref: '#/components/schemas/ChatMessage'}}
+      examples: [{messages: [{sequence: 12, time: 1772461800000000, user: ann, kind: text, text: Good morning}]}]
     NewNewsItem:
       type: object
       required: [id, time, symbols, headline]
@@ -4747,6 +4916,7 @@ components:
         summary: {type: string, minLength: 1, maxLength: 2000}
         url: {type: string, pattern: '^https?://[!-~]{1,1000}$', description: an http or https URL}
         simulated: {type: boolean, default: false, description: Whether the item is made up}
+      examples: [{id: '4711', time: 1772461800000000, symbols: [ACME], headline: Acme raises its forecast}]
     NewsItem:
       type: object
       required: [vendor, id, time, symbols, headline, simulated]
@@ -4759,6 +4929,7 @@ components:
         summary: {type: string}
         url: {type: string}
         simulated: {type: boolean, description: Whether the item is made up}
+      examples: [{vendor: wire, id: '4711', time: 1772461800000000, symbols: [ACME], headline: Acme raises its forecast, simulated: false}]
     PastBook:
       type: object
       required: [sequence, time, bids, asks]
@@ -4787,6 +4958,9 @@ components:
         asks: {type: array, items: {$ref: '#/components/schemas/Level'}, description: Lowest price first}
         books: {type: array, items: {$ref: '#/components/schemas/PastBook'}, description: 'Past books, oldest first. Missing in the current book'}
         complete: {type: boolean, description: Whether all books of the requested time are still stored}
+      examples: [{symbol: ACME, sequence: 25, time: 1705312801500000, bids: [{price: '99.90', quantity: '6', orders: 1}], asks: [{price: '100.10', quantity: '5',
+              orders: 1}], books: [{sequence: 21, time: 1705312800000000, bids: [{price: '99.90', quantity: '10', orders: 1}], asks: [{price: '100.10',
+                  quantity: '5', orders: 1}]}], complete: true}]
     BookOrder:
       type: object
       required: [id, price, quantity]
@@ -4878,6 +5052,9 @@ components:
           description: Newest signal of each engine, newest first
           type: array
           items: {$ref: '#/components/schemas/Signal'}
+      examples: [{symbol: ACME, time: 1772461805000000, session: {start: 1772461804000000, open: '102.00', last: '101.50', change: '-0.50', vwap: '101.234567'},
+          averages: [{kind: simple, period: 1m, price: '101.000000'}], ticks: [{time: 1772461805000000, price: '101.50', quantity: '20', aggressor: buy}],
+          signals: [{sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW, strength: 5000, price: '101.00'}]}]
     Signal:
       type: object
       required: [sequence, time, symbol, engine, version, class, strength]
@@ -4906,6 +5083,10 @@ components:
             The state of the instrument after the tick, then those of other instruments that the engine saw. Each has the columns
             of states.csv. The list is empty if the signal is too old.
           items: {type: object}
+      examples: [{verdict: different, published: {signal: {sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW,
+              strength: 5000, price: '101.00'}, inputs: [{name: last, value: '101.00'}], bytes: 00000000881300000000000004000000}, states: [],
+          recomputed: {signal: {sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: INSIDE, strength: 5000,
+              price: '101.00'}, inputs: [{name: last, value: '101.00'}], bytes: 00000000881300000000000004000000}}]
     EngineResult:
       type: object
       required: [signal, inputs, bytes]
@@ -5049,6 +5230,7 @@ components:
       required: [sequence]
       properties:
         sequence: {type: integer, format: int64, description: Sequence of the message with the hash}
+      examples: [{sequence: 8}]
     OrderBookL3:
       type: object
       required: [symbol, sequence, time, bids, asks]
@@ -5058,6 +5240,7 @@ components:
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
         bids: {type: array, items: {$ref: '#/components/schemas/BookOrder'}, description: Highest price first}
         asks: {type: array, items: {$ref: '#/components/schemas/BookOrder'}, description: Lowest price first}
+      examples: [{symbol: ACME, sequence: 31, time: 1705312864500000, bids: [{id: '83886083', price: '100.10', quantity: '2'}], asks: []}]
     Candles:
       type: object
       required: [symbol, resolution, complete, candles]
@@ -5066,6 +5249,8 @@ components:
         resolution: {type: integer, format: int64, description: Length of a candle in seconds}
         complete: {type: boolean, description: 'False if older candles may be missing, because the history has not answered'}
         candles: {type: array, items: {$ref: '#/components/schemas/Candle'}}
+      examples: [{symbol: ACME, resolution: 60, complete: true, candles: [{start: 1705312800000000, open: '99.90', close: '99.90', high: '99.90', low: '99.90',
+              volume: '4', turnover: '399.60', trades: 1}]}]
     Trades:
       type: object
       required: [symbol, complete, trades]
@@ -5074,6 +5259,7 @@ components:
         complete: {type: boolean, description: Whether all trades of the requested period are still stored}
         trades: {type: array, items: {$ref: '#/components/schemas/Trade'}}
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+      examples: [{symbol: ACME, complete: true, trades: [{id: '1', sequence: 25, time: 1705312801500000, price: '99.90', quantity: '4', aggressor: sell}]}]
     Companies:
       type: object
       required: [companies]
@@ -5087,6 +5273,7 @@ components:
               symbol: {type: string}
               name: {type: string}
               sector: {type: string}
+      examples: [{companies: [{symbol: ACME, name: Acme Works, sector: Industry}]}]
     AnalysisCandles:
       type: object
       required: [symbol, period, candles]
@@ -5096,17 +5283,21 @@ components:
         candles:
           type: array
           items: {$ref: '#/components/schemas/AnalysisCandle'}
+      examples: [{symbol: ACME, period: 1m, candles: [{start: 1772485740000000, end: 1772485800000000, open: '100.00', high: '102.00', low: '99.00', close: '101.00',
+              volume: '700', buyVolume: '400', sellVolume: '200', turnover: '70350.00', trades: 12, vwap: '100.500000', indicators: {atr_14: '3.000000'}}]}]
     VenueBooks:
       type: object
       required: [symbol, books]
       properties:
         symbol: {type: string}
         books: {type: array, items: {$ref: '#/components/schemas/VenueBook'}}
+      examples: [{symbol: ACME, books: [{venue: kraken, time: 1772461800001000, bids: [{price: '1.5', quantity: '2'}], asks: []}]}]
     News:
       type: object
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/NewsItem'}}
+      examples: [{items: [{vendor: wire, id: '4711', time: 1772461800000000, symbols: [ACME], headline: Acme raises its forecast, simulated: false}]}]
     Signals:
       type: object
       required: [signals]
@@ -5114,6 +5305,7 @@ components:
         signals:
           type: array
           items: {$ref: '#/components/schemas/Signal'}
+      examples: [{signals: [{sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW, strength: 5000, price: '101.00'}]}]
     AccountRisks:
       type: object
       required: [asset, accounts, sequence, since, time]
@@ -5125,6 +5317,8 @@ components:
         sequence: {type: integer, format: int64, minimum: 0, description: Sequence of the last change that the response includes}
         since: {type: integer, format: int64, minimum: 0, description: 'Price ranges count changes after this sequence, or all changes if it is 0'}
         time: {$ref: '#/components/schemas/Timestamp', minimum: 0, description: 'Time of the last included change'}
+      examples: [{asset: USD, accounts: [{account: '2', risk: '184.87', exposure: '9384.00', holdings: '9384.00', openBuys: '0.00', cash: '100750.00',
+              openOrders: 0}], sequence: 101, since: 0, time: 1767796800015000}]
     Turnovers:
       type: object
       required: [period, instruments, sequence, since, time]
@@ -5136,6 +5330,7 @@ components:
         sequence: {type: integer, format: int64, minimum: 0, description: Sequence of the last change that the response includes}
         since: {type: integer, format: int64, minimum: 0, description: 'Turnover counts trades after this sequence, or all trades if it is 0'}
         time: {$ref: '#/components/schemas/Timestamp', minimum: 0, description: 'Time of the last included change'}
+      examples: [{period: day, instruments: [{symbol: ACME, asset: USD, turnover: '8430.00', volume: '83', trades: 9}], sequence: 101, since: 0, time: 1767796800015000}]
     HistoryQuery:
       type: object
       additionalProperties: false
@@ -5143,6 +5338,7 @@ components:
       properties:
         sql: {type: string, minLength: 1, maxLength: 20000, description: "The query, such as SELECT * FROM trades WHERE day = '2026-12-22' LIMIT 10"}
         limit: {type: integer, format: int64, minimum: 1, maximum: 1000000, description: Maximum number of rows. The server may have a lower maximum}
+      examples: [{sql: 'SELECT symbol, count(*) AS trades FROM trades WHERE day = ''2026-03-02'' GROUP BY symbol'}]
     HistoryRows:
       type: object
       required: [columns, types, rows, complete]
@@ -5151,6 +5347,7 @@ components:
         types: {type: array, items: {type: string}, description: 'SQL types of the columns, such as VARCHAR or DECIMAL(18,9)'}
         rows: {type: array, items: {type: array, items: {}}, description: The values of each row in the order of the columns}
         complete: {type: boolean, description: 'Whether these are all rows. If not, there were more than the maximum'}
+      examples: [{columns: [symbol, trades], rows: [[ACME, 412]], complete: true, types: [VARCHAR, BIGINT]}]
     TradeHistory:
       type: object
       required: [rows, sequence, time]
@@ -5159,6 +5356,8 @@ components:
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+      examples: [{rows: [{time: 1767796800015000, sequence: 101, account: 4, symbol: ACME, side: buy, price: '102.00', quantity: '10', value: '1020.00',
+              fee: '0.00', asset: USD, liquidity: maker, orderId: '335544320', match: '9'}], sequence: 101, time: 1767796800015000}]
     OrderHistory:
       type: object
       required: [rows, sequence, time]
@@ -5167,6 +5366,8 @@ components:
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+      examples: [{rows: [{time: 1767643200001000, orderId: '83886082', account: 1, symbol: ACME, side: sell, orderType: limit, timeInForce: gtc, price: '105.00',
+              quantity: '12', filledQuantity: '12', averagePrice: '105', status: filled}], sequence: 101, time: 1767796800015000}]
     TaxReport:
       type: object
       required: [rows, sequence, time]
@@ -5174,6 +5375,8 @@ components:
         rows: {type: array, items: {$ref: '#/components/schemas/RealisedGain'}}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+      examples: [{rows: [{symbol: ACME, quantity: '10', acquired: 1767627000000000, sold: 1767643200001000, asset: USD, cost: '1001.00', proceeds: '1048.95',
+              gain: '47.95'}], sequence: 101, time: 1767796800015000}]
     SettlementReport:
       type: object
       required: [rows, sequence, time]
@@ -5181,6 +5384,7 @@ components:
         rows: {type: array, items: {$ref: '#/components/schemas/SettlementAmount'}}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+      examples: [{rows: [{date: '2026-01-05', settlementDate: '2026-01-06', account: 0, asset: USD, amount: '3.27'}], sequence: 101, time: 1767796800015000}]
     CustomerReport:
       type: object
       required: [rows, sequence, time]
@@ -5188,6 +5392,7 @@ components:
         rows: {type: array, items: {$ref: '#/components/schemas/CustomerTurnover'}}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+      examples: [{rows: [{firm: 2000000, asset: USD, bought: '2013.33', sold: '1020.00', fees: '3.03'}], sequence: 101, time: 1767796800015000}]
     BestExecutionReport:
       type: object
       required: [rows, sequence, time]
@@ -5196,6 +5401,8 @@ components:
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+      examples: [{rows: [{time: 1767643200001000, orderId: '83886082', account: 1, symbol: ACME, side: sell, quantity: '12', averagePrice: '105', touch: '105.00',
+              costBps: '0.00'}], sequence: 101, time: 1767796800015000}]
     ComplianceReport:
       type: object
       required: [rows, sequence, time]
@@ -5203,6 +5410,8 @@ components:
         rows: {type: array, items: {$ref: '#/components/schemas/Finding'}}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+      examples: [{rows: [{check: large-order, time: 1767796800015000, account: 2000002, symbol: ACME, orders: 1, quantity: '10', ratio: '0.1961'}], sequence: 101,
+          time: 1767796800015000}]
     ReconciliationReport:
       type: object
       required: [rows, compared, after, sequence, time]
@@ -5212,6 +5421,8 @@ components:
         after: {type: integer, format: int64, description: Sequence after which the balances were compared}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+      examples: [{rows: [{account: 0, asset: USD, exchange: '8.43', ledger: '8.43', reports: '8.43', difference: '0.00'}], compared: 14, after: 101, sequence: 101,
+          time: 1767796800015000}]
     TickReceipt:
       type: object
       required: [lines, accepted, repeated, rejected, lastSequence, late, faults]
@@ -5230,6 +5441,7 @@ components:
             properties:
               line: {type: integer, format: int64}
               reason: {type: string}
+      examples: [{lines: 2, accepted: 2, repeated: 0, rejected: 0, lastSequence: 2, late: [], faults: []}]
     NewClusterInstrument:
       type: object
       additionalProperties: false
@@ -5239,6 +5451,7 @@ components:
         tickSize: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: step of prices. Default: 0.01'}
         lotSize: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: step of quantities. Default: 1'}
         referencePrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: a recent price'}
+      examples: [{symbol: ACME, tickSize: '0.01', lotSize: '1'}]
     InstrumentPage:
       type: object
       required: [total, instruments]
@@ -5248,6 +5461,9 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Instrument'}
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+      examples: [{total: 1, instruments: [{symbol: ACME, base: ACME, quote: USD, tickSize: '0.01', lotSize: '1', phase: continuous, day: {volume: '9',
+                turnover: '900.10', trades: 2, last: '100.10', open: '99.90', high: '100.10', low: '99.90', vwap: '100.01111111'}}]}]
     Csv:
       description: The answer to format=csv. The first line has the names of the fields of a row, and each further line is a row
       type: string
+      examples: ["time,sequence,account,symbol,side,price,quantity,value,fee,asset,liquidity,orderId,match\r\n1767643200001000,33,1,ACME,sell,105.00,12,1260.00,1.26,USD,taker,83886082,3\r\n"]

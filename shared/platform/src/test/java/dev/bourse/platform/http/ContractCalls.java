@@ -219,7 +219,7 @@ public final class ContractCalls {
         };
     }
 
-    private static JsonObject referred(JsonObject document, String reference) {
+    static JsonObject referred(JsonObject document, String reference) {
         JsonObject found = document;
         for (String part : reference.substring("#/".length()).split("/")) {
             found = found.getJsonObject(part);
