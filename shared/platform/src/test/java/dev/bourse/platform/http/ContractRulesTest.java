@@ -36,10 +36,10 @@ class ContractRulesTest {
 
     /** Classes of generated clients, and those of Java, Python and TypeScript that their code uses unqualified. */
     private static final List<String> TAKEN = List.of("""
-        ApiClient ApiException ApiResponse BaseAPI BaseModel Configuration JSON Middleware Pair RequestOpts ServerConfiguration
-        Any Array Blob Boolean Calendar Class Date Decimal Dict Document Double Error Event Exception Field File Function
-        Headers Integer List Locale Long Map Number Object Objects Optional Promise Record Request Response Self Set String
-        Symbol Time Tuple Type Union URL\
+        ApiClient ApiException ApiResponse BaseAPI BaseModel Configuration JSON Middleware Pair RequestOpts
+        ServerConfiguration Any Array Blob Boolean Calendar Class Date Decimal Dict Document Double Error Event
+        Exception Field File Function Headers Integer List Locale Long Map Number Object Objects Optional Promise
+        Record Request Response Self Set String Symbol Time Tuple Type Union URL\
         """.split("\\s+"));
 
     private static final Pattern POINT_IN_TIME = Pattern.compile("time|\\w+Time|start|end|started|acquired|sold");
@@ -159,7 +159,8 @@ class ContractRulesTest {
 
     @Test
     void everyTimeIsATimestampAndEveryDurationNamesItsUnit() {
-        assertThat(fields((name, schema) -> POINT_IN_TIME.matcher(name).matches() && !schema.getString("$ref", "").endsWith("/DecimalText")
+        assertThat(fields((name, schema) -> POINT_IN_TIME.matcher(name).matches()
+                        && !"string".equals(resolved(schema).getValue("type"))
                         && !schema.getString("$ref", "").endsWith("/Timestamp")))
                 .isEmpty();
         assertThat(fields((name, schema) -> DURATION.matcher(name).matches()

@@ -50,6 +50,12 @@ public final class Programs {
             .answering("", "-c", "import pandas, pyarrow, pip, flit_core")
             .fromConda("pandas", "pyarrow", "pip", "flit-core");
 
+    /** A Python that runs a client made by OpenAPI Generator. Debian 12 has only the first version of pydantic. */
+    public static final ExternalProgram PYDANTIC = ExternalProgram.named(
+                    "pydantic", "Python with pydantic 2 and urllib3", "python3")
+            .answering("", "-c", "import dateutil, urllib3; from pydantic import field_validator")
+            .fromConda("pydantic", "urllib3", "python-dateutil");
+
     /** The machine's C++ compiler, set up to find QuickFIX, the engine of the second FIX client of the tests. */
     public static final ExternalProgram QUICKFIX = ExternalProgram.named("quickfix", "g++ with QuickFIX", "g++")
             .answering("", "-fsyntax-only", "-include", "quickfix/FixFieldNumbers.h", "-x", "c++", "/dev/null")

@@ -121,6 +121,7 @@ final class TestCommand implements Callable<Integer> {
         installer.provide(Programs.REDIS);
         export(tree, "BOURSE_CHROMIUM", installer, Programs.CHROMIUM);
         export(tree, "PANDAS_PYTHON", installer, Programs.PANDAS);
+        export(tree, "PYDANTIC_PYTHON", installer, Programs.PYDANTIC);
         List.of(Programs.PROMTOOL, Programs.QUICKFIX, Programs.KUBECTL, Programs.COMPOSE, Programs.JQ)
                 .forEach(program -> tryToProvide(installer, program));
     }
