@@ -13,6 +13,7 @@ import dev.bourse.marketdata.stream.ClientSessions;
 import dev.bourse.platform.access.SessionReader;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.http.Contract;
+import dev.bourse.platform.http.RateLimitHeaders;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.socket.SocketServer;
@@ -109,7 +110,9 @@ final class MarketDataServer {
 
     private void admit(RoutingContext context) {
         rateLimits.admit(
-                options.proxies().client(context.request()), clock.nanos(), quota -> quota.report(context.response()));
+                options.proxies().client(context.request()),
+                clock.nanos(),
+                quota -> RateLimitHeaders.report(quota, context.response()));
         context.next();
     }
 
@@ -117,7 +120,7 @@ final class MarketDataServer {
     private void chargeForSize(RoutingContext context) {
         Address client = options.proxies().client(context.request());
         rateLimits.charge(client, MarketDataApi.extraRequests(context), clock.nanos());
-        rateLimits.quota(client, clock.nanos()).report(context.response());
+        RateLimitHeaders.report(rateLimits.quota(client, clock.nanos()), context.response());
         context.next();
     }
 

@@ -1,6 +1,5 @@
 package dev.bourse.platform.http;
 
-import dev.bourse.platform.http.limit.Quota;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.http.HttpHeaders;
@@ -19,7 +18,7 @@ import java.util.function.Supplier;
 public final class AllowedOrigins {
     private static final String METHODS = "GET, POST, PUT, DELETE";
     private static final String HEADERS = "Authorization, Content-Type, X-Request-Id";
-    private static final String EXPOSED = "Retry-After, X-Request-Id, " + Quota.HEADERS;
+    private static final String EXPOSED = "Retry-After, X-Request-Id, " + RateLimitHeaders.NAMES;
     /** Seconds for which a browser may cache the answer to a preflight request. */
     private static final String MAX_AGE = "600";
 

@@ -33,7 +33,7 @@ public record ApiRequest(
                 Requests.parameters(context),
                 Requests.body(context),
                 context.request().getHeader(HttpHeaders.AUTHORIZATION),
-                left -> left.report(context.response()));
+                left -> RateLimitHeaders.report(left, context.response()));
     }
 
     /** A parameter, empty if it was not given. */

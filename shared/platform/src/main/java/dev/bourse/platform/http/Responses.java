@@ -1,6 +1,5 @@
 package dev.bourse.platform.http;
 
-import dev.bourse.platform.http.limit.Quota;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -54,7 +53,7 @@ public final class Responses {
             response.putHeader(HttpHeaders.RETRY_AFTER, String.valueOf(problem.retryAfterSeconds()));
         }
         if (problem.code().status() == 429) {
-            Quota.reportRefusal(response, problem.retryAfterSeconds());
+            RateLimitHeaders.reportRefusal(response, problem.retryAfterSeconds());
         }
         if (problem.code().status() == 401) {
             response.putHeader("WWW-Authenticate", "Bearer realm=\"bourse\"");

@@ -1,6 +1,7 @@
 package dev.bourse.gateway.rest;
 
 import dev.bourse.gateway.access.Principal;
+import dev.bourse.platform.http.RateLimitHeaders;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.telemetry.Counter;
@@ -64,13 +65,13 @@ public final class RateLimiter {
 
     /** Tells a client what is left of the limit of its address. */
     void report(Address address, HttpServerResponse response) {
-        byAddress.quota(address.counted(), clock.nanos()).report(response);
+        RateLimitHeaders.report(byAddress.quota(address.counted(), clock.nanos()), response);
     }
 
     /** Tells a client what is left of the limit of its user or key, if that is less. */
     void report(Principal principal, HttpServerResponse response) {
         if (!principal.user().isEmpty()) {
-            byCaller.quota(caller(principal), clock.nanos()).report(response);
+            RateLimitHeaders.report(byCaller.quota(caller(principal), clock.nanos()), response);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.bourse.gateway.rest;
 
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
+import dev.bourse.platform.http.RateLimitHeaders;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -62,7 +63,7 @@ final class Uploads {
         rates.admit(
                 authorize(Call.SEND_DOCUMENT, context).user(),
                 clock.nanos(),
-                quota -> quota.report(context.response()));
+                quota -> RateLimitHeaders.report(quota, context.response()));
         if (active >= MAX_AT_A_TIME) {
             throw Problem.of(ErrorCode.OVERLOADED, "Too many documents arrive at the moment. Retry the request")
                     .retryAfter(1);
