@@ -145,15 +145,20 @@ public final class EmbeddedPostgres implements AutoCloseable {
                 data(folder)));
     }
 
-    private static void run(List<String> command) throws IOException {
+    private void run(List<String> command) throws IOException {
         Program.Result result = Program.run(ServerProcess.tiedToThisProcess(user(), command));
         if (result.code() != 0) {
             throw new IOException(result.text());
         }
     }
 
-    private static List<String> user() {
-        return Installer.isRoot() ? AS_NOBODY : List.of();
+    private List<String> user() {
+        List<String> options = new ArrayList<>(Installer.isRoot() ? AS_NOBODY : List.of());
+        if (Installer.isRoot() && postgres.startsWith(System.getProperty("user.home"))) {
+            // PostgreSQL checks its own files with access(2), which otherwise ignores that right.
+            options.add("--securebits=+no_setuid_fixup");
+        }
+        return options;
     }
 
     private String program(String name) {

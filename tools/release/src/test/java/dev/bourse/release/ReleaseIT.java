@@ -74,6 +74,7 @@ class ReleaseIT {
         for (String tool : List.of("mvn", "node", "npm")) {
             Files.createSymbolicLink(tools.resolve(tool), Path.of("/usr/bin/false"));
         }
+        Files.setPosixFilePermissions(tools, PosixFilePermissions.fromString("rwxr-xr-x"));
         Path home = ownedBy(NOBODY, Files.createDirectory(folder.resolve("my home")));
         Map<String, String> environment = settings();
         environment.put("HOME", home.toString());
@@ -307,6 +308,7 @@ class ReleaseIT {
 
     private static Path unpack(Path file, String into) throws IOException {
         Path target = Files.createDirectories(folder.resolve(into));
+        Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rwxr-xr-x"));
         // The strictest umask shows a folder that has no entry of its own.
         Program.runOrThrow(
                 "/bin/sh", "-c", "umask 077 && tar -xpf \"$0\" -C \"$1\"", file.toString(), target.toString());

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -190,16 +191,21 @@ public final class Installer {
 
     private String command(ExternalProgram program) {
         if (debian.isPresent() && !program.debian().isEmpty()) {
-            // Of a pattern, a person needs only the name.
-            return "sudo apt-get install "
-                    + program.debian().getFirst().replaceFirst(".*exact-name\\((.*?)\\).*", "$1");
+            return "sudo apt-get install " + debianNames(program);
         }
         if (!program.homebrew().isEmpty() && (onPath("brew").isPresent() || isMac())) {
             return "brew install " + String.join(" ", program.homebrew());
         }
         return program.conda().isEmpty()
-                ? "the package manager of this system, whose package on Debian is " + String.join(" ", program.debian())
+                ? "the package manager of this system, whose package on Debian is " + debianNames(program)
                 : "conda install --channel conda-forge " + String.join(" ", program.conda());
+    }
+
+    /** Of a pattern, a person needs only the last name. */
+    private static String debianNames(ExternalProgram program) {
+        return program.debian().stream()
+                .map(name -> name.replaceFirst(".*exact-name\\((.*?)\\).*", "$1"))
+                .collect(Collectors.joining(" "));
     }
 
     private Stream<Path> onMachine(ExternalProgram program) {

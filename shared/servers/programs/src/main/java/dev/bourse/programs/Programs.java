@@ -40,7 +40,7 @@ public final class Programs {
 
     /** The tool of Prometheus that checks metrics and evaluates alerts. */
     public static final ExternalProgram PROMTOOL = ExternalProgram.named("promtool", "promtool", "promtool")
-            .fromDebian("?exact-name(prometheus)", "?exact-name(promtool)")
+            .fromDebian("?or(?exact-name(promtool),?exact-name(prometheus))")
             .fromConda("prometheus")
             .fromHomebrew("prometheus");
 
@@ -59,7 +59,8 @@ public final class Programs {
     /** The machine's C++ compiler, set up to find QuickFIX, the engine of the second FIX client of the tests. */
     public static final ExternalProgram QUICKFIX = ExternalProgram.named("quickfix", "g++ with QuickFIX", "g++")
             .answering("", "-fsyntax-only", "-include", "quickfix/FixFieldNumbers.h", "-x", "c++", "/dev/null")
-            .fromDebian("libquickfix-dev");
+            // A compiler does not work where it is only unpacked, so a missing one is left to the user.
+            .fromDebian("libquickfix-dev", "?and(?installed,?exact-name(g++))");
 
     /** The client of Kubernetes, which builds the overlays. */
     public static final ExternalProgram KUBECTL = ExternalProgram.named("kubectl", "kubectl", "kubectl")

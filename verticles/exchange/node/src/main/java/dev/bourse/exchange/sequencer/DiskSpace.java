@@ -1,7 +1,6 @@
 package dev.bourse.exchange.sequencer;
 
 import dev.bourse.platform.config.StartFailure;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -17,20 +16,15 @@ final class DiskSpace {
         });
     }
 
-    /** Returns an error message if there is too little free space, or if it cannot be read. */
+    /** Returns an error message if there is too little free space. A disk that cannot be read has none. */
     static Optional<String> shortage(NodeOptions options) {
-        try {
-            Path existing = options.directory().toAbsolutePath();
-            while (!Files.exists(existing) && existing.getParent() != null) {
-                existing = existing.getParent();
-            }
-            return shortage(
-                    options.directory(),
-                    Files.getFileStore(existing).getUsableSpace(),
-                    options.journal().minimumFreeBytes());
-        } catch (IOException unreadable) {
-            return Optional.of("cannot read the free space on the disk of " + options.directory() + ": " + unreadable);
+        Path existing = options.directory().toAbsolutePath();
+        while (!Files.exists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
         }
+        // Unlike a FileStore, a File needs no table of mounts, so this also works in a chroot.
+        long free = existing.toFile().getUsableSpace();
+        return shortage(options.directory(), free, options.journal().minimumFreeBytes());
     }
 
     static Optional<String> shortage(Path directory, long free, long minimum) {
