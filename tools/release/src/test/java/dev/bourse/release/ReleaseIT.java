@@ -191,8 +191,10 @@ class ReleaseIT {
                         line -> output.append(line).append('\n'))
                 .process();
         try (HttpClient client = HttpClient.newHttpClient()) {
-            Eventually.equalSlowly(true, () -> !bourse.isAlive() || output.indexOf("up after") >= 0);
-            assertThat(bourse.isAlive()).as("%s", output).isTrue();
+            Eventually.equalSlowly("up", () -> {
+                assertThat(bourse.isAlive()).as("%s", output).isTrue();
+                return output.indexOf("up after") >= 0 ? "up" : output.toString();
+            });
             String token = new JsonObject(call(client, "demo", "", "")).getString("accessToken");
             String order = "{\"symbol\":\"AERO01\",\"side\":\"buy\",\"orderType\":\"market\",\"quantity\":\"10\"}";
 
