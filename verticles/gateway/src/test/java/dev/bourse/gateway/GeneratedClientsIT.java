@@ -77,10 +77,10 @@ class GeneratedClientsIT {
         try (Stream<Path> files = Files.walk(client.resolve("src/main/java"))) {
             files.map(Path::toString).filter(file -> file.endsWith(".java")).forEach(javac::add);
         }
-        javac.add(TRADERS + "/Trader.java");
+        javac.add(TRADERS + "/JavaTrader.java");
         run(new ProcessBuilder(javac));
 
-        assertThat(trade(BIN + "/java", QUICK, "-cp", "classes:" + libraries, "Trader"))
+        assertThat(trade(BIN + "/java", QUICK, "-cp", "classes:" + libraries, "JavaTrader"))
                 .isEqualTo(TRADED);
     }
 

@@ -8,7 +8,7 @@ import org.openapitools.client.model.NewOrder;
 import org.openapitools.client.model.Replacement;
 
 /** Trades through a generated client. The arguments are the address, a user and a password. */
-class Trader {
+class JavaTrader {
     static void main(String[] arguments) throws ApiException {
         ApiClient client = new ApiClient();
         client.updateBaseUri(arguments[0]);
