@@ -54,7 +54,10 @@ class ReleaseIT {
     private static Path archive;
     private static String name;
 
-    private final int port = FreePorts.tcp();
+    /** Ten for the exchange, then the page, Redis and PostgreSQL. The system gives none of these to a client. */
+    private final int ports = FreePorts.firstOf(13);
+
+    private final int port = ports + 10;
 
     @BeforeAll
     static void unpackTheArchive() throws IOException {
@@ -114,9 +117,9 @@ class ReleaseIT {
         environment.putAll(Map.of("BOURSE_WEB_HOST", "127.0.0.1", "BOURSE_MANAGEMENT_HOST", "127.0.0.1"));
         environment.put("BOURSE_GATEWAY_DEMO", "true");
         loadsItsNativeLibraries(environment);
-        try (EmbeddedRedis redis = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp())
-                        .start();
-                EmbeddedPostgres postgres = EmbeddedPostgres.at(folder.resolve("postgres"), FreePorts.tcp())
+        try (EmbeddedRedis redis =
+                        EmbeddedRedis.at(folder.resolve("redis"), ports + 11).start();
+                EmbeddedPostgres postgres = EmbeddedPostgres.at(folder.resolve("postgres"), ports + 12)
                         .start()) {
             environment.putAll(Map.of("BOURSE_REDIS_URL", redis.url(), "BOURSE_DATABASE_URL", postgres.url()));
             List<String> command = inTheImage();
@@ -192,7 +195,9 @@ class ReleaseIT {
                 .process();
         try (HttpClient client = HttpClient.newHttpClient()) {
             Eventually.equalSlowly("up", () -> {
-                assertThat(bourse.isAlive()).as("%s", output).isTrue();
+                if (!bourse.isAlive()) {
+                    throw new IllegalStateException("Bourse has ended: " + output);
+                }
                 return output.indexOf("up after") >= 0 ? "up" : output.toString();
             });
             String token = new JsonObject(call(client, "demo", "", "")).getString("accessToken");
@@ -232,7 +237,7 @@ class ReleaseIT {
                 "BOURSE_WEB_PORT",
                 String.valueOf(port),
                 "BOURSE_EXCHANGE_PORT",
-                String.valueOf(FreePorts.firstOf(10)),
+                String.valueOf(ports),
                 "BOURSE_NODE_SUPERVISED",
                 "true",
                 "BOURSE_LOG_CONSOLE",
