@@ -76,10 +76,11 @@
           </execution>
           <execution>
             <id>generator</id>
-            <phase>pre-integration-test</phase>
+            <phase>generate-test-resources</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <outputDirectory>${project.build.directory}/generator</outputDirectory>
+              <skip>${maven.test.skip}</skip>
               <stripVersion>true</stripVersion>
               <silent>true</silent>
               <artifactItems>
