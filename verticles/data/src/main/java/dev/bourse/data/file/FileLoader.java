@@ -80,7 +80,6 @@ final class FileLoader implements AutoCloseable {
         return ticks;
     }
 
-
     private RowSource rowsOf(SourceFile file) throws IOException, SQLException {
         if (file.beginsWith("PAR1")) {
             return DuckDbRows.parquet(database(), file);

@@ -43,11 +43,8 @@ public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalIn
                 choice(settings, "data.file.decimal-mark", ReadHints.DecimalMark.class),
                 CalendarOptions.from(settings).calendar());
         return new FileOptions(
-                hints,
-                decimals(settings, "data.file.price-decimals"),
-                decimals(settings, "data.file.size-decimals"));
+                hints, decimals(settings, "data.file.price-decimals"), decimals(settings, "data.file.size-decimals"));
     }
-
 
     private static OptionalInt decimals(Settings settings, String key) {
         int decimals = settings.integer(key, -1, -1, Decimals.MAX_DECIMALS);

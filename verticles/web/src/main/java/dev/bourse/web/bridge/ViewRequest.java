@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the requests of {@code docs/reference/protocol/browser.md}. An invalid request causes an {@link
- * IllegalArgumentException} with the field, its value and the allowed values.
+ * Reads the requests of {@code docs/reference/protocol/browser.md}. An invalid request causes an
+ * {@link IllegalArgumentException} with the field, its value and the allowed values.
  */
 final class ViewRequest {
     private static final String SORTS =
