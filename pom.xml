@@ -371,8 +371,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>${surefire.version}</version>
         <configuration>
-          <!-- No class named *Test may start a process, as './bourse test' promises for its option quick. The JDK refuses with this text. -->
-          <argLine>@{jacoco.line} ${jvm.opens} ${jvm.tests} -Djdk.lang.Process.launchMechanism=only_an_IT_may_start_a_process</argLine>
+          <!-- No class named *Test may start a process, as './bourse test' promises for its option quick. ChildProcess asserts it. -->
+          <argLine>@{jacoco.line} ${jvm.opens} ${jvm.tests} -Dbourse.unit-test=true</argLine>
           <excludes>
             <exclude>**/*IT.java</exclude>
           </excludes>

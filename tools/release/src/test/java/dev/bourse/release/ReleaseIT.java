@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -187,16 +188,13 @@ class ReleaseIT {
     }
 
     private void takesAnOrder(ProcessBuilder command) throws IOException, InterruptedException {
-        StringBuffer output = new StringBuffer();
-        Process bourse = ChildProcess.start(
-                        command,
-                        folder.resolve("bourse-" + port + ".log"),
-                        line -> output.append(line).append('\n'))
+        List<String> output = new CopyOnWriteArrayList<>();
+        Process bourse = ChildProcess.start(command, folder.resolve("bourse-" + port + ".log"), output::add)
                 .process();
         try (HttpClient client = HttpClient.newHttpClient()) {
             Eventually.equalSlowly("up", () -> {
                 if (!bourse.isAlive()) {
-                    throw new IllegalStateException("Bourse has ended: " + output);
+                    throw new IllegalStateException("Bourse has ended: " + String.join("\n", output));
                 }
                 return output.indexOf("up after") >= 0 ? "up" : output.toString();
             });

@@ -59,6 +59,7 @@ public record ChildProcess(Process process, CompletableFuture<Void> logged) {
                     "the input of " + command.command().getFirst() + " is " + command.redirectInput()
                             + ", allowed is a pipe, by which a child notices the end of its parent");
         }
+        assert !Boolean.getBoolean("bourse.unit-test") : "a test that starts a process is named *IT, not *Test";
         return command.start();
     }
 

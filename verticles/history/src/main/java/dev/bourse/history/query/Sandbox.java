@@ -70,7 +70,8 @@ final class Sandbox implements AutoCloseable {
     private void check(String sql) throws SQLException {
         try (PreparedStatement parser = connection.prepareStatement(
                 "SELECT parsed ->> 'error', parsed ->> 'error_message', json_array_length(parsed -> 'statements'),"
-                        + " contains(parsed, 'TABLE_FUNCTION') FROM (SELECT json_serialize_sql(?::VARCHAR) AS parsed)")) {
+                        + " contains(parsed, 'TABLE_FUNCTION')"
+                        + " FROM (SELECT json_serialize_sql(?::VARCHAR) AS parsed)")) {
             parser.setString(1, sql);
             try (ResultSet parsed = parser.executeQuery()) {
                 parsed.next();
