@@ -193,10 +193,11 @@ class ReleaseIT {
                 .process();
         try (HttpClient client = HttpClient.newHttpClient()) {
             Eventually.equalSlowly("up", () -> {
+                String printed = String.join("\n", output);
                 if (!bourse.isAlive()) {
-                    throw new IllegalStateException("Bourse has ended: " + String.join("\n", output));
+                    throw new IllegalStateException("Bourse has ended: " + printed);
                 }
-                return output.indexOf("up after") >= 0 ? "up" : output.toString();
+                return printed.contains("up after") ? "up" : printed;
             });
             String token = new JsonObject(call(client, "demo", "", "")).getString("accessToken");
             String order = "{\"symbol\":\"AERO01\",\"side\":\"buy\",\"orderType\":\"market\",\"quantity\":\"10\"}";
