@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In Kubernetes, the page and the API have one address, as in a single process. */
-class IngressTest {
+class IngressIT {
     @ParameterizedTest
     @ValueSource(strings = {"staging", "production"})
     void theIngressRoutesByTheSamePrefixesAsWeb(String overlay) {

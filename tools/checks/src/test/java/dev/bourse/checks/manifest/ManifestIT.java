@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every manifest is valid in Kubernetes, and everything that it refers to exists. */
-class ManifestTest {
+class ManifestIT {
     private static final List<String> GROUPS = List.of("data", "state", "classification", "web", "exchange", "gateway");
     private static final String COMPONENT = "app.kubernetes.io/component";
     /** Kinds of the Prometheus operator, which have no model here. {@link OperatorFields} checks their fields. */
@@ -24,13 +24,13 @@ class ManifestTest {
 
     @Test
     void everyFieldOfTheBaseIsKnown() throws IOException {
-        assertThat(Manifests.base()).isNotEmpty().allSatisfy(ManifestTest::hasKnownFieldsOnly);
+        assertThat(Manifests.base()).isNotEmpty().allSatisfy(ManifestIT::hasKnownFieldsOnly);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"development", "development-feeds", "staging", "production"})
     void everyFieldOfARenderedOverlayIsKnown(String overlay) {
-        assertThat(rendered(overlay)).hasSizeGreaterThan(15).allSatisfy(ManifestTest::hasKnownFieldsOnly);
+        assertThat(rendered(overlay)).hasSizeGreaterThan(15).allSatisfy(ManifestIT::hasKnownFieldsOnly);
     }
 
     @ParameterizedTest

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node archives its journal before it deletes it, and a new node can be restored from the archive. */
-class ArchivedJournalTest {
+class ArchivedJournalIT {
     @TempDir
     Path directory;
 

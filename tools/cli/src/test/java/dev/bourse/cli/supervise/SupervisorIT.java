@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The supervisor with small scripts as processes, which are really killed. */
-class SupervisorTest {
+class SupervisorIT {
     private static final String RUNNING = """
         echo "joined the cluster x as $1, management at http://127.0.0.1:1"
         echo "up after 1 ms, management at http://127.0.0.1:1"

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The connections between pods that the rendered NetworkPolicies allow. */
-class NetworkPoliciesTest {
+class NetworkPoliciesIT {
     /** Servers in another namespace, which has its own policies. */
     private static final String SERVERS = "(servers)";
 
