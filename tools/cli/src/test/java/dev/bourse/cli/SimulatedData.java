@@ -139,7 +139,10 @@ final class SimulatedData {
         AppendResult result = node.logs()
                 .ticks()
                 .append(partition, EPOCH, List.of(entry), Optional.of(new LogMark(sequence, new byte[0])))
-                .await();
+                // The ticks of the index are written on a worker thread, on which Vert.x refuses await().
+                .toCompletionStage()
+                .toCompletableFuture()
+                .join();
         if (result.outcome() != AppendResult.Outcome.APPENDED) {
             throw new AssertionError(entry + ": " + result);
         }

@@ -1,12 +1,14 @@
 package dev.bourse.cli.develop;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -44,18 +46,31 @@ final class TestSelection {
     TestSelection add(String name) {
         String type = name.replaceFirst("#.*", "");
         Path place = root.relativize(root.resolve(type).normalize());
-        boolean isPage = PAGE.stream().map(Path::of).anyMatch(page -> page.startsWith(place) || place.startsWith(page));
+        boolean isPage = Files.exists(root.resolve(place))
+                && PAGE.stream().map(Path::of).anyMatch(page -> page.startsWith(place) || place.startsWith(page));
         Predicate<Path> isMeant = file -> file.startsWith(place) || file.endsWith(type + ".java");
         List<Path> found = files.stream().filter(isMeant).toList();
         if (found.isEmpty() && !isPage) {
             throw new IllegalArgumentException(
                     "'" + type + "' is neither a class of tests nor a folder with tests" + similarTo(type));
         }
+        String method = name.substring(type.length()).replace("#", "");
+        if (method.matches("\\w+") && found.stream().noneMatch(file -> declares(file, method))) {
+            throw new IllegalArgumentException(type + " has no method '" + method + "'");
+        }
         found.forEach(file -> add(file, name.substring(type.length())));
         if (isPage) {
             modules.add("webroot");
         }
         return this;
+    }
+
+    private boolean declares(Path file, String method) {
+        try {
+            return Files.readString(root.resolve(file)).contains(" " + method + "(");
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 
     private void add(Path file, String method) {
@@ -68,6 +83,9 @@ final class TestSelection {
 
     /** Leaves out the classes named {@code *IT}, which alone may start processes. */
     TestSelection withoutIntegrationTests() {
+        if (unitTests.isEmpty() && !modules.contains("webroot")) {
+            throw new IllegalArgumentException("--quick runs only unit tests, and the named ones are none");
+        }
         integrationTests.clear();
         return this;
     }
@@ -102,6 +120,7 @@ final class TestSelection {
         List<String> similar = files.stream()
                 .map(file -> String.valueOf(file.getFileName()).replace(".java", ""))
                 .filter(type -> type.toLowerCase(Locale.ROOT).contains(stem))
+                .sorted(Comparator.comparingInt(String::length))
                 .limit(3)
                 .toList();
         return similar.isEmpty() ? "" : ", did you mean " + String.join(" or ", similar) + "?";

@@ -23,9 +23,10 @@ class TestSelectionTest {
                 "verticles/state/src/test/java/b/StateIT.java",
                 "verticles/state/src/test/java/b/WindowTest.java",
                 "verticles/state/src/test/java/b/Fixture.java",
+                "clients/typescript/package.json",
                 "tools/cli/src/test/java/c/FatJarIT.java")) {
             Files.createDirectories(root.resolve(file).getParent());
-            Files.createFile(root.resolve(file));
+            Files.writeString(root.resolve(file), "void matches() {}");
         }
     }
 
@@ -62,6 +63,14 @@ class TestSelectionTest {
     @Test
     void thePageHasItsTestsToo() throws IOException {
         assertThat(select("clients/typescript")).contains("-pl webroot ", "-Dpage-tests.skip=false");
+    }
+
+    @Test
+    void aSelectionThatWouldRunNothingIsRefused() {
+        assertThatThrownBy(() -> select("OrderBookTest#nope")).hasMessage("OrderBookTest has no method 'nope'");
+        assertThatThrownBy(() -> select("webroot/nonsense")).hasMessageContaining("is neither");
+        assertThatThrownBy(() -> new TestSelection(root).add("StateIT").withoutIntegrationTests())
+                .hasMessageStartingWith("--quick runs only unit tests");
     }
 
     @Test
