@@ -42,7 +42,6 @@ final class RoutingCalls {
     private final DecisionRecords records;
     private final ParentRights rights;
     private final ParentRunner runner;
-    private final ParentScheduler scheduler;
 
     RoutingCalls(
             FeatureContext gateway,
@@ -51,8 +50,7 @@ final class RoutingCalls {
             Venues venues,
             DecisionRecords records,
             ParentRights rights,
-            ParentRunner runner,
-            ParentScheduler scheduler) {
+            ParentRunner runner) {
         exchange = gateway.exchange();
         accounts = gateway.accounts();
         clock = gateway.clock();
@@ -62,7 +60,6 @@ final class RoutingCalls {
         this.records = records;
         this.rights = rights;
         this.runner = runner;
-        this.scheduler = scheduler;
     }
 
     void addTo(Calls calls) {

@@ -55,7 +55,7 @@ public final class RoutingFeature implements Feature {
 
     @Override
     public void addTo(Calls calls) {
-        new RoutingCalls(gateway, store, options.maxOpen(), venues, records, rights, runner, scheduler).addTo(calls);
+        new RoutingCalls(gateway, store, options.maxOpen(), venues, records, rights, runner).addTo(calls);
     }
 
     /**
